@@ -27,6 +27,7 @@ const struct refusal_row refusals_of_discussions[] = {
      NULL},
     {"proposal.mistyped", "the proposed value seems mistyped: {why}", NULL},
     {"proposal.on-request", "a request takes no proposal: answer it instead", NULL},
+    {"objection.to-event", "that is a whole event: object to one of its values, or comment on it", NULL},
     {"proposal.no-single-value", "this is no indicator with a single value: say in words what is wrong", NULL},
     {"objection.other-value", "{value} is none of this indicator's values", NULL},
     {"proposal.known", "its author has published this value there already", NULL},

@@ -5,7 +5,9 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/text/uuid.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define READER_BYTES 8 /* of an agency's id */
@@ -56,6 +58,8 @@ void comment_write(struct buf *out, const struct comment *comment, const char *i
     json_out_array_end(&json);
     json_out_key(&json, COMMENT_KEY);
     json_out_map(&json, KEY("about", comment->about), KEY_HEX("author", comment->author, AGENCY_ID_BYTES),
+                 /* With the whole id, the index would list the comment among the event's attributes. */
+                 KEY_IF(comment->event[0], KEY("event", comment->event + strlen(REFERENCES_EVENT))),
                  KEY_IF(comment->addressed, KEY_HEX("to", comment->to, AGENCY_ID_BYTES)),
                  KEY_IF(comment->replies_to.size > 0, KEY("replies_to", comment->replies_to)),
                  KEY_IF(comment->value.size > 0, KEY("value", comment->value)),
@@ -106,6 +110,9 @@ bool comment_read(struct comment *out, struct jsontree *tree, const struct item 
     const uint32_t first = authors != 0 ? jsontree_at(tree, authors)->child : 0;
     if (first != 0 && jsontree_at(tree, first)->kind == JSONTREE_STRING) out->by = jsontree_at(tree, first)->text;
     if (!out->disputes && jsontree_member(tree, own, bytes_of_text("topic")) != 0) post_read(out, tree, root);
+    const struct bytes event = jsontree_string(tree, own, "event");
+    if (uuid_valid(event) && !out->disputes && !out->in_topic && out->value.size == 0)
+        snprintf(out->event, sizeof out->event, REFERENCES_EVENT "%.*s", UUID_CHARS, (const char *)event.data);
     if (!references_is_id(out->replies_to)) out->replies_to = bytes_of(NULL, 0);
     if (!references_is_id(out->quotes) || !agency_read(out->quoted, jsontree_string(tree, own, "quoted")))
         out->quotes = bytes_of(NULL, 0);

@@ -11,13 +11,17 @@
 #define COMMENT_KEY            "x_comity_comment"
 #define COMMENT_FILES_MAX      4
 #define COMMENT_TEXT_BYTES_MAX 8192
+#define COMMENT_EVENT_BYTES    64
 #define COMMENT_HARMLESS_ALL   "all"
 #define COMMENT_HARMLESS_NONE  "none"
 
 struct comment {
     struct bytes about;              /* an object's id */
     uint8_t author[AGENCY_ID_BYTES]; /* of that object */
-    bool addressed;                  /* false: it stays within its agency */
+    /* A MISP event that was shared is no object. A comment on it has the event's id here, and `about` is the attribute whose label
+       it took. "": it is about the object itself, as every dispute and proposal is. */
+    char event[COMMENT_EVENT_BYTES];
+    bool addressed; /* false: it stays within its agency */
     uint8_t to[AGENCY_ID_BYTES];
     struct bytes replies_to; /* a comment's id; may be empty */
     struct bytes text;

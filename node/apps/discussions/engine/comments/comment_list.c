@@ -52,7 +52,7 @@ static void row_put(struct listing *listing, const struct said *said, const stru
     SCOPED struct buf ids = {0};
     for (size_t i = 0; i < comment->file_count; i++) pack_write_str(&ids, comment->files[i]);
     const struct schema_list files = {ids.failed ? 0 : (uint32_t)comment->file_count, bytes_of_buf(&ids)};
-    document_map(&listing->rows, KEY("about", comment->about), KEY("accepted", accepted),
+    document_map(&listing->rows, KEY("about", comment_subject_id(&said->subject)), KEY("accepted", accepted),
                  KEY("agency", AGENCY(engine, said->agency_id)), KEY("by", own ? said_cut(comment->by, 200) : bytes_of(NULL, 0)),
                  KEY("earlier", earlier), KEY("files", files), KEY("id", said->item.id), KEY("kind", said_kind(said)),
                  KEY("may_accept", (bool)(proposes && !accepted && agency_is_own(engine, said->subject.author))), KEY("own", own),
@@ -132,7 +132,7 @@ enum err comments_ask_list(struct engine *engine, struct client *client, const s
         listing.passing =
             known && agency_is_own(engine, said->subject.author) ? onward_fate_name(onward_setting(engine, &said->subject)) : "";
         if (comment_opens_topic(subject)) topic_note(&listing, &said->subject);
-        part_want(&listing, subject->id, REFERENCE_PROPERTY);
+        part_want(&listing, comment_subject_id(&said->subject), REFERENCE_PROPERTY);
         for (uint32_t i = 0; i < ask->parts.count; i++) part_want(&listing, pack_read_str(&parts), REFERENCE_PROPERTY);
         if (bytes_equal_text(subject->type, "report") && references_each(subject->text, part_want, &listing) == ERR_MEMORY)
             err = ERR_MEMORY;

@@ -9,7 +9,7 @@
 static void subject_name(const struct news_desk *desk, struct news *news) {
     const struct comment_subject *subject = &desk->said->subject;
     news->request = subject->request;
-    if (!subject->request[0]) news->about = subject->item.id;
+    if (!subject->request[0]) news->about = comment_subject_id(subject);
     if (!subject->request[0]) news->title = bytes_of_text(subject->title.text);
     secrecy_join(&news->secrecy, subject->secrecy);
 }

@@ -75,6 +75,8 @@ static enum err subject_take(struct engine *engine, struct client *client, const
     if (err != OK) return err;
     sending->comment = (struct comment){.about = said->subject.item.id, .text = ask->text, .disputes = ask->disputes};
     memcpy(sending->comment.author, said->subject.author, AGENCY_ID_BYTES);
+    if (said->subject.event[0] && ask->disputes) return server_refuse_as(client, ERR_DENIED, "objection.to-event");
+    if (ask->value.size == 0) memcpy(sending->comment.event, said->subject.event, COMMENT_EVENT_BYTES);
     if (replies && (!ask->readers || readers_have(engine, said))) sending->comment.replies_to = said->item.id;
     if (replies) sending->terms.tlp = tlp_stricter(sending->terms.tlp, said->item.tlp);
     recipient_choose(engine, sending, replies && !ask->readers, ask->inside);

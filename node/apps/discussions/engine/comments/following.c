@@ -19,8 +19,8 @@ static void look_again(struct engine *engine, const struct remark *row) { remark
 
 /* --- the subject has ended --- */
 
-static bool has_end(struct engine *engine, const struct remark *row, enum end_kind kind) {
-    const struct ends ends = ends_of(engine, (struct object_name){row->about_author, row->about});
+static bool has_end(struct engine *engine, const struct comment *comment, enum end_kind kind) {
+    const struct ends ends = ends_of(engine, (struct object_name){comment->author, comment->about});
     for (size_t i = 0; i < ends.count; i++)
         if (ends.list[i].kind == kind && standing_in_force(ends, &ends.list[i])) return true;
     return false;
@@ -54,10 +54,10 @@ static void files_end(struct engine *engine, struct store_batch *batch, const st
 }
 
 static void comment_end(struct engine *engine, struct store_batch *batch, const struct said *said, const struct remark *row) {
-    const bool own = agency_is_own(engine, row->agency_id), erased = has_end(engine, row, END_ERASED);
+    const bool own = agency_is_own(engine, row->agency_id), erased = has_end(engine, &said->comment, END_ERASED);
     /* A partner's comment may have crossed the recall. */
-    if (!row->met && (own || !(erased || has_end(engine, row, END_RECALLED)))) return;
-    if (!erased && outbox_has(engine, row->about)) { /* another publication has it, so it is sent again */
+    if (!row->met && (own || !(erased || has_end(engine, &said->comment, END_RECALLED)))) return;
+    if (!erased && outbox_has(engine, said->comment.about)) { /* another publication has it, so it is sent again */
         look_again(engine, row);
     } else {
         files_end(engine, batch, said, erased);

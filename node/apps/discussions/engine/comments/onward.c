@@ -110,8 +110,8 @@ static enum fate_of_comment fate_make(struct engine *engine, struct store_batch 
 }
 
 /* The time from which this node acts. */
-static uint64_t turn_ms(struct engine *engine, const struct remark *row) {
-    const struct stored_version *current = stored_current(stored_versions(engine, row->about), engine->agency_id);
+static uint64_t turn_ms(struct engine *engine, const struct said *said, const struct remark *row) {
+    const struct stored_version *current = stored_current(stored_versions(engine, said->subject.item.id), engine->agency_id);
     const bool first =
         !current || memcmp(current->node_id, engine->node_id, NODE_ID_BYTES) == 0 || address_retired(engine, current->node_id);
     return first ? 0 : row->at_ms + SIBLING_MS;
@@ -121,7 +121,7 @@ bool onward_look(struct engine *engine, struct store_batch *batch, const struct 
     if (!row->for_readers || row->fate != COMMENT_WAITS) return false;
     if (agency_is_own(engine, row->agency_id) || !agency_is_own(engine, row->about_author) || !said_entitled(said, engine))
         return false;
-    const uint64_t now_ms = engine_wall_ms(engine), from_ms = turn_ms(engine, row);
+    const uint64_t now_ms = engine_wall_ms(engine), from_ms = turn_ms(engine, said, row);
     struct comment_fate word = {.id = row->id, .fate = now_ms < from_ms ? COMMENT_WAITS : fate_make(engine, batch, said)};
     if (word.fate == COMMENT_WAITS) {
         /* After that, the pass over all rows tries. */

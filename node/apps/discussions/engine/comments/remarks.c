@@ -3,6 +3,7 @@
 #include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/holdings/blocking/own_word.h"
+#include "node/apps/discussions/engine/comments/event_subject.h"
 #include "node/apps/discussions/engine/comments/following.h"
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/holdings/objects/stored.h"
@@ -71,6 +72,14 @@ void remarks_touch(struct engine *engine, struct bytes id, uint64_t pause_ms) {
     engine_wake_at(engine, remarks->touched_ms);
 }
 
+static void object_touch(struct engine *engine, const struct item *item) {
+    char event[COMMENT_EVENT_BYTES];
+    if (remarks_of(engine)->rows.count == 0) return;
+    remarks_touch(engine, item->id, PAUSE_MS);
+    event_subject_id(event, item);
+    if (event[0]) remarks_touch(engine, bytes_of_text(event), PAUSE_MS);
+}
+
 static bool is_correction(const void *context, struct bytes value) {
     struct remark row;
     (void)context;
@@ -124,7 +133,7 @@ static void comment_note(struct engine *engine, struct store_batch *batch, const
     if (comment_read(&comment, &tree, item)) {
         struct remark row = {.kind = REMARK_COMMENT,
                              .id = item->id,
-                             .about = comment.about,
+                             .about = comment.event[0] ? bytes_of_text(comment.event) : comment.about,
                              .at_ms = head->arrived_ms,
                              .inside = agency_is_own(engine, head->agency_id) && !comment.addressed,
                              .met = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0,
@@ -166,12 +175,15 @@ void remarks_arrived(struct engine *engine, struct store_batch *batch, const str
                   : comment_has_type(item->type))
         comment_note(engine, batch, object->head, author_id, item);
     correction_note(engine, batch, object->head, author_id, item);
-    remarks_touch(engine, item->id, PAUSE_MS);
+    object_touch(engine, item);
 }
 
 void remarks_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     (void)batch;
-    remarks_touch(engine, object->item->id, PAUSE_MS);
+    object_touch(engine, object->item);
+    /* An own dispute keeps its values from being blocked for as long as it has a row. */
+    if (agency_is_own(engine, object->author) && bytes_equal_text(object->item->type, "opinion"))
+        remarks_touch(engine, object->item->id, 0);
 }
 
 void remarks_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view) {

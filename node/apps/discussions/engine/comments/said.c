@@ -1,5 +1,6 @@
 #include "node/apps/discussions/engine/comments/said.h"
 
+#include "node/apps/discussions/engine/comments/event_subject.h"
 #include "node/engine/holdings/blocking/own_word.h"
 #include "node/engine/sharing/exchange/exchange.h"
 #include "node/engine/sharing/inquiries/inquiry_row.h"
@@ -57,7 +58,7 @@ static enum err subject_of_view(struct comment_subject *out, struct engine *engi
     memcpy(out->other, view->author, AGENCY_ID_BYTES);
     memset(out->via, 0, AGENCY_ID_BYTES);
     if (view->via) memcpy(out->via, view->via, AGENCY_ID_BYTES);
-    out->request[0] = 0;
+    out->request[0] = out->event[0] = 0;
     out->secrecy = object_secrecy(engine, view);
     (void)title_of(&out->title, &view->item);
     return said_item_copy(&out->item, &out->copy, view);
@@ -67,6 +68,7 @@ static enum err subject_of_request(struct comment_subject *out, struct engine *e
     memcpy(out->author, row->head.of_us ? row->head.other : engine->agency_id, AGENCY_ID_BYTES);
     memcpy(out->other, row->head.other, AGENCY_ID_BYTES);
     memset(out->via, 0, AGENCY_ID_BYTES);
+    out->event[0] = 0;
     hex_encode(out->request, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES));
     out->secrecy = dialogue_inquiries.secrecy(engine, row);
     buf_clear(&out->copy);
@@ -112,7 +114,13 @@ enum err comment_subject_for(struct comment_subject *out, struct engine *engine,
 enum err said_subject_find(struct said *said, struct engine *engine) {
     const struct comment *comment = &said->comment;
     const bool to_party = agency_is_own(engine, said->agency_id) && comment->addressed;
-    return comment_subject_for(&said->subject, engine, comment->about, comment->author, to_party ? comment->to : said->agency_id);
+    const uint8_t *party = to_party ? comment->to : said->agency_id;
+    struct object_view view;
+    enum err err = comment_subject_for(&said->subject, engine, comment->about, comment->author, party);
+    if (!comment->event[0]) return err;
+    if (err == ERR_NOT_FOUND && (err = event_subject_other(&view, engine, said, party)) == OK)
+        err = subject_of_view(&said->subject, engine, &view);
+    return err == OK ? event_subject_take(&said->subject, bytes_of_text(comment->event)) : err;
 }
 
 bool comment_subject_shown(const struct comment_subject *subject, struct engine *engine, const struct client *client) {
@@ -167,9 +175,8 @@ enum err said_load(struct said *said, struct engine *engine, const struct remark
     if (err == OK) err = said_of_view(said, engine, &view);
     if (err != OK) return err;
     /* A later version cannot move it to another subject. */
-    const bool same =
-        bytes_equal(said->comment.about, row->about) && memcmp(said->comment.author, row->about_author, AGENCY_ID_BYTES) == 0;
-    return same ? OK : ERR_NOT_FOUND;
+    const bool same = bytes_equal(said->comment.about, row->about) || bytes_equal_text(row->about, said->comment.event);
+    return same && memcmp(said->comment.author, row->about_author, AGENCY_ID_BYTES) == 0 ? OK : ERR_NOT_FOUND;
 }
 
 /* An agency that got an own object second-hand is known here only by its permission. Where none is needed, anybody may have it. */
@@ -241,13 +248,26 @@ static enum err request_named(struct said *said, struct engine *engine, struct c
     return err == OK ? subject_of_request(&said->subject, engine, &row) : err;
 }
 
+/* ERR_NOT_FOUND, without a message: the id names no shared event. */
+static enum err event_named(struct said *said, struct engine *engine, struct client *client, struct bytes id, struct bytes author) {
+    struct object_view view;
+    uint8_t author_id[AGENCY_ID_BYTES];
+    enum err err = author.size > 0 ? exchange_author(engine, client, author, author_id) : OK;
+    if (err == OK) err = event_subject_strictest(&view, engine, client, id, author.size > 0 ? author_id : NULL);
+    if (err == ERR_EXISTS) return server_refuse_as(client, ERR_DENIED, "object.ambiguous", WITH(id, id));
+    if (err == OK) err = subject_of_view(&said->subject, engine, &view);
+    return err == OK ? event_subject_take(&said->subject, id) : err;
+}
+
 enum err said_named(struct said *said, struct engine *engine, struct client *client, struct bytes id, struct bytes author,
                     bool *is_comment) {
     struct object_view view;
     uint8_t request[INQUIRY_ID_BYTES];
     *is_comment = false;
     if (id.size == 2 * sizeof request && hex_decode(request, sizeof request, id)) return request_named(said, engine, client, id);
-    enum err err = exchange_object(engine, client, id, author, &view);
+    enum err err = event_named(said, engine, client, id, author);
+    if (err != ERR_NOT_FOUND) return err;
+    err = exchange_object(engine, client, id, author, &view);
     if (err != OK) return err;
     if (statement_is(view.item.type)) return server_refuse_as(client, ERR_NOT_FOUND, "comment.on-message");
     err = said_of_view(said, engine, &view);

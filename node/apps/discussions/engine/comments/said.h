@@ -21,6 +21,7 @@ struct comment_subject {
     uint8_t via[AGENCY_ID_BYTES];           /* who passed it on to this agency; zeros: nobody */
     char request[2 * INQUIRY_ID_BYTES + 1]; /* "": it is an object */
     char id[REQUEST_OBJECT_ID_BYTES];
+    char event[COMMENT_EVENT_BYTES]; /* the id of the MISP event for which the item stands (event_subject.h); "": none */
     struct title title;
     bool shut_out; /* it came after its author's removal from its group; not set for a request */
     struct secrecy secrecy;
@@ -70,6 +71,10 @@ const char *said_kind(const struct said *said); /* "comment", "proposal" or "dis
 /* At most so many bytes of a text, ending with a whole character. */
 struct bytes said_cut(struct bytes text, size_t most);
 
+/* The id by which people and rows name it. */
+static inline struct bytes comment_subject_id(const struct comment_subject *subject) {
+    return subject->event[0] ? bytes_of_text(subject->event) : subject->item.id;
+}
 /* ERR_NOT_FOUND: it has ended, or never was here. */
 enum err comment_subject_find(struct comment_subject *out, struct engine *engine, struct bytes id,
                               const uint8_t author[static AGENCY_ID_BYTES]);
