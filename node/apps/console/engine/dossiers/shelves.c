@@ -6,6 +6,7 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/misp/misp_archive.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -112,6 +113,7 @@ static bool slip_note(struct engine *engine, struct jsontree *tree, const struct
     struct subject subject;
     uint8_t uuid[UUID_CHARS];
     size_t known;
+    if (bytes_equal_text(view->item.type, MISP_REST_TYPE)) return true; /* its label is not the event's */
     if (subject_class_of(view->item.type) == SUBJECT_NONE && property_event(view->item.text, uuid).size == 0) return true;
     if (!subject_read(&subject, tree, &view->item) || subject.class == SUBJECT_NONE) return true;
     const uint64_t key = slip_key(engine, &subject, tree, view);

@@ -7,6 +7,7 @@
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/misp/misp_archive.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -48,6 +49,7 @@ static void row_add(struct listing *listing, uint64_t cursor, bool exact) {
     struct subject_row row;
     listing->rows.read++;
     if (!reading_at(reading, cursor) || !reading_parse(reading) || subject->class == SUBJECT_NONE) return;
+    if (bytes_equal_text(reading->view.item.type, MISP_REST_TYPE)) return; /* its label is not the event's */
     if (listing->class != SUBJECT_NONE && subject->class != listing->class) return;
     const uint64_t mark = store_id_mark(reading->engine->store, subject->id);
     for (size_t i = 0; i < count; i++) {
