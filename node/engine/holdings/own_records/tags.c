@@ -17,17 +17,19 @@
 #include "node/formats/values/own_list.h"
 #include "node/formats/values/search_key.h"
 #include "node/formats/values/stixid.h"
+#include "node/base/contains.h"
 
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#define TURN         1024
-#define DOUBT_MS     3000 /* a version with a stricter label may follow the recall of its forerunner */
-#define SEARCH_MS    MINUTE_MS
-#define PIN_BYTES    8
-#define REMOVAL_DAYS 90 /* a sibling that is away for longer brings a removed tag back */
+#define TURN           1024
+#define DOUBT_MS       3000 /* a version with a stricter label may follow the recall of its forerunner */
+#define SEARCH_MS      MINUTE_MS
+#define PIN_BYTES      8
+#define EVENT_ID_BYTES (sizeof REFERENCES_EVENT + UUID_CHARS)
+#define REMOVAL_DAYS   90 /* a sibling that is away for longer brings a removed tag back */
 
 SCHEMA(tag, IS(1), LINE(text, 1, TAG_BYTES_MAX), UINT(value.kind, 0, OBSERVABLE_KIND_COUNT - 1),
        BIN(value.value, 0, ITEM_VALUE_BYTES_MAX), FIXED(author), STR(id, 1, ITEM_ID_BYTES_MAX), RECORD(secrecy, secrecy),
@@ -115,6 +117,14 @@ static struct tag_subject place_of(const uint8_t id[static CASE_ID_BYTES], const
 
 static struct tag_subject subject_of(const struct tag *tag) {
     return tag->value.kind != 0 ? tag_subject_of_value(tag->value) : tag_subject_of_object(tag->author, tag->id);
+}
+
+/* False: the item is no part of a MISP event. */
+static bool event_of(char out[static EVENT_ID_BYTES], const struct item *item) {
+    uint8_t uuid[UUID_CHARS];
+    if (!bytes_contain_text(item->text, MISP_EXTENSION) || property_event(item->text, uuid).size == 0) return false;
+    snprintf(out, EVENT_ID_BYTES, REFERENCES_EVENT "%.*s", UUID_CHARS, (const char *)uuid);
+    return true;
 }
 
 /* --- the witness --- */
@@ -255,6 +265,10 @@ void tags_lines(struct buf *out, struct engine *engine, const struct principal *
     tags_each(engine, principal, tag_subject_of_version(view), line_put, out);
     for (size_t i = 0; i < view->item.observable_count; i++)
         tags_each(engine, principal, tag_subject_of_value(view->item.observables[i]), line_put, out);
+    /* A MISP event that was shared is no object, so its attributes carry its tags. */
+    char event[EVENT_ID_BYTES];
+    if (!list_is_author(view->author) && !bytes_begins(view->item.id, REFERENCES_EVENT) && event_of(event, &view->item))
+        tags_each(engine, principal, tag_subject_of_object(view->author, bytes_of_text(event)), line_put, out);
 }
 
 bool tags_fitting(struct engine *engine, struct bytes asked, size_t most, tag_visit *visit, void *context) {
@@ -399,15 +413,11 @@ static void labels_keep(struct engine *engine, struct store_batch *batch, const 
 }
 
 void tags_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
-    char event[sizeof REFERENCES_EVENT + UUID_CHARS];
+    char event[EVENT_ID_BYTES];
     if (tag_rows_of(engine)->live == 0) return;
     labels_keep(engine, batch, object);
     doubt(engine, tag_subject_of_object(object->author, object->item->id));
-    const struct bytes uuid = property_event(object->item->text, (uint8_t[UUID_CHARS]){0});
-    if (uuid.size > 0) {
-        snprintf(event, sizeof event, REFERENCES_EVENT "%.*s", (int)uuid.size, (const char *)uuid.data);
-        doubt(engine, tag_subject_of_object(object->author, bytes_of_text(event)));
-    }
+    if (event_of(event, object->item)) doubt(engine, tag_subject_of_object(object->author, bytes_of_text(event)));
     for (size_t i = 0; i < object->item->observable_count; i++) doubt(engine, tag_subject_of_value(object->item->observables[i]));
     engine_wake_at(engine, engine_monotonic_ms(engine) + DOUBT_MS);
 }

@@ -6,6 +6,8 @@
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/filter/filter_where.h"
 #include "node/formats/values/search_key.h"
+#include "node/formats/stix/references.h"
+#include "node/base/texts.h"
 
 #include <stdlib.h>
 
@@ -75,6 +77,8 @@ static void subject_look_up(void *context, const struct case_entry *entry, const
     const struct observable term = tag_term(tag);
     (void)entry;
     tagged->whole = tagged->whole && value_look_up(tagged->plan, tagged->test, &term);
+    if (tag->value.kind == 0 && bytes_begins(tag->id, REFERENCES_EVENT))
+        tagged->whole = tagged->whole && value_look_up(tagged->plan, tagged->test, &(struct observable){OBSERVABLE_TEXT, tag->id});
 }
 
 /* Each turn does this anew, so it must leave the turn's effort for going on. */
