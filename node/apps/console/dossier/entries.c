@@ -3,6 +3,8 @@
 #include "node/formats/stix/value_kind.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/title.h"
+#include "node/formats/text/input.h"
+#include "node/base/contains.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -75,6 +77,30 @@ static struct bytes values_text(struct dossier *dossier, const struct item *item
     return values;
 }
 
+/* A member of the MISP attribute that the object was made from; may be empty. */
+static struct bytes attribute_string(const struct dossier_object *object, const char *key) {
+    static const char *const path[] = {"extensions", MISP_EXTENSION, "attribute"};
+    uint32_t at = object->subject->root;
+    for (size_t i = 0; i < countof(path) && at; i++) at = jsontree_member(object->tree, at, bytes_of_text(path[i]));
+    return at ? jsontree_string(object->tree, at, key) : bytes_of(NULL, 0);
+}
+
+/* "198.51.100.23:8443" for MISP's ip-dst|port and its like, whose port is no value. */
+static struct bytes with_port(struct dossier *dossier, const struct dossier_object *object, struct bytes values) {
+    const struct item *item = &object->answer->item;
+    const struct bytes both = attribute_string(object, "value");
+    const uint8_t *bar = both.size > 0 ? memchr(both.data, '|', both.size) : NULL;
+    if (!bar || item->observable_count != 1 || !bytes_contain_text(attribute_string(object, "type"), "|port")) return values;
+    const bool brackets = item->observables[0].kind == OBSERVABLE_IPV6;
+    SCOPED struct buf text = {0};
+    buf_put_text(&text, brackets ? "[" : "");
+    buf_put(&text, values);
+    buf_put_text(&text, brackets ? "]:" : ":");
+    buf_put(&text, bytes_of(bar + 1, both.size - (size_t)(bar + 1 - both.data)));
+    const struct bytes kept = arena_copy(&dossier->arena, bytes_of_buf(&text));
+    return kept;
+}
+
 struct bytes entries_name_key(struct dossier *dossier, const struct dossier_entry *entry) {
     char room[SUBJECT_TERM_BYTES];
     const struct bytes term = subject_name_term(room, entry->code.size > 0 ? entry->code : entry->title);
@@ -114,10 +140,12 @@ struct dossier_entry *entries_add(struct dossier *dossier, const struct dossier_
     if (!entry) return NULL;
     const struct bytes name = STRING_OF(object, "name"), values = values_text(dossier, item);
     struct bytes text = STRING_OF(object, "description", "content", "explanation");
+    if (text.size == 0) text = attribute_string(object, "comment");
     entry->key = entry->id = arena_copy(&dossier->arena, item->id);
     entry->type = arena_copy(&dossier->arena, item->type);
     /* A dossier lists values by themselves, a relationship as the word between its ends, and a remark with its whole text. */
-    entry->title = own == DOSSIER_VALUE ? values : STRING_OF(object, "relationship_type", "abstract", "opinion");
+    entry->title =
+        own == DOSSIER_VALUE ? with_port(dossier, object, values) : STRING_OF(object, "relationship_type", "abstract", "opinion");
     struct title title;
     if (entry->title.size == 0 && (own != DOSSIER_REMARK || section == DOSSIER_HEAD))
         entry->title = bytes_of_text(title_of(&title, item));

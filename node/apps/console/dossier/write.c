@@ -48,6 +48,8 @@ static struct part part_at(const struct dossier *dossier, size_t at) {
         if (known == part.source_count && known < SOURCES_MAX) part.sources[part.source_count++] = entry->author;
         if (entry->tlp > part.sum.tlp) part.sum.tlp = entry->tlp;
         if (part.sum.verdict == VERDICT_UNREPORTED) part.sum.verdict = entry->verdict;
+        if (part.sum.section == DOSSIER_VALUE && part.sum.value.size > 0 && !bytes_equal(entry->title, part.sum.title))
+            part.sum.title = part.sum.value; /* they differ in the port */
         part.sum.in_object |= entry->in_object;
         if (part.sum.tactics.size == 0) part.sum.tactics = entry->tactics;
         part.sum.seen += entry->seen;

@@ -89,8 +89,10 @@ static void shown_record(struct engine *engine, struct client *client, uint64_t 
 static void name_put(struct buf *out, const struct item *item, struct buf *cover) {
     struct jsontree tree;
     struct subject subject;
+    struct item part = *item; /* a vulnerability is a subject of its own, but here it is one of its event's attributes */
+    if (subject_class_of(item->type) > SUBJECT_REPORT) part.type = bytes_of_text("indicator");
     out->failed |= jsontree_init(&tree) != OK;
-    if (!out->failed && subject_read(&subject, &tree, item)) {
+    if (!out->failed && subject_read(&subject, &tree, &part)) {
         buf_put(out, cover && subject.title.size > 0 ? subject.title : jsontree_string(&tree, subject.root, "name"));
         if (bytes_equal_text(item->type, ALERT_TYPE) && out->size == 0)
             buf_put(out, jsontree_string(&tree, subject.root, "description"));
