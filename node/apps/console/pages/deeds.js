@@ -54,6 +54,7 @@ export async function whole_recall(whole, page) {
   const fields = [
     el("p", {}, el("strong", {}, foreign(whole.heading, 160))),
     el("p", {}, t("publication.recall.parts", { count: parts }), " ", t("recall.note")),
+    el("p", {}, t("publication.recall.all")),
     kept > 0 && el("p", { class: "notice" }, t("publication.recall.kept", { count: kept })),
     reach_picture(t("reach"), reader_rows(whole)),
     reason_field(),

@@ -343,7 +343,8 @@ function talk_of(dossier, page) {
   const parts = listed
     .filter((each) => each.id && each.sources.includes(author))
     .map((each) => ({ ...each, id: sure(each.id), author }));
-  return comments(dossier.heads.map(acted_on), page, parts);
+  const subjects = dossier.heads.map((each) => ({ ...acted_on(each), id: each.id }));
+  return comments(subjects, page, parts);
 }
 
 /** The hosts that have a vulnerability. @param {Dossier} dossier @param {Page} page */

@@ -1,7 +1,7 @@
 // graph: a dossier's relationships in fixed columns. Indicators are bundled by kind, and what does not fit a column by count. A
 // click takes some boxes out of a bundle.
 import { button } from "./forms.js";
-import { el, part_of, picture, plain, put, sure, svg, svg_text } from "./show.js";
+import { el, part_of, picture, plain, put, section, sure, svg, svg_text } from "./show.js";
 import { cut, kind_name, link_to, long_table, sources, title_of, type_name } from "./terms.js";
 import { has, number, t } from "./words.js";
 
@@ -26,6 +26,7 @@ const HIGH = 38,
   LINE = 14, // of a name
   VERB = 92, // room between columns
   WIDE_LEAST = 124,
+  SCALE_LEAST = 0.85,
   ARC = 30; // room at the left for lines within the first column
 
 /** @type {Values} */
@@ -301,9 +302,11 @@ function drawn(dossier, room, opened, open) {
   for (const stop of stops.flat()) stop.x = ARC + stop.at * (wide + between);
   ends_spread(boxes, lines);
   for (const line of lines.filter((each) => each.from !== each.to)) line.node = line_draw(line, wide, taken);
+  const scale = Math.min(1, Math.max(SCALE_LEAST, room / width)),
+    size = { width: Math.floor(width * scale), height: Math.ceil(height * scale) };
   const drawing = svg(
     "svg",
-    { "class": "graph", width, height, "viewBox": `0 0 ${width} ${height}`, "role": "group", "aria-label": t("graph") },
+    { "class": "graph", ...size, "viewBox": `0 0 ${width} ${height}`, "role": "group", "aria-label": t("graph") },
     columns.map(([stop], at) => svg("text", { x: stop.x, y: 12, class: "heading" }, names[at])),
     lines.map((line) => line.node),
     boxes.map((box) => box_draw(box, wide, dossier.parts[0], open)),
@@ -317,7 +320,8 @@ function drawn(dossier, room, opened, open) {
     { head: t("graph.count"), cell: (line) => number(line.count), class: "number" },
     { head: t("source"), cell: (line) => sources([...line.sources]), class: "name" },
   ];
-  return picture(t("graph"), drawing, long_table(t("graph"), table, lines));
+  const rows = long_table(t("graph"), table, lines);
+  return size.width > 2 * room ? section(t("graph"), rows) : picture(t("graph"), drawing, rows);
 }
 
 // A MISP event states no relationships of its own: it names what its tags name, and contains its objects and loose attributes.

@@ -177,7 +177,8 @@ function state(row) {
 /** @param {ValueRow} row */
 const named = (row) => [
   el("a", { href: address("search", { value: row.value.slice(0, 2000) }), class: row.line ? null : "value" }, cut(row.value, 130)),
-  row.matched.length > 0 && el("p", { class: "quiet note" }, t("pasted.through"), " ", joined(row.matched.map(match_link))),
+  row.matched.length > 0 &&
+    el("p", { class: "quiet note" }, t(row.found > 0 ? "pasted.also" : "pasted.through"), " ", joined(row.matched.map(match_link))),
 ];
 
 /** @param {ValueRow[]} rows @param {string} left of the budget for blind questions @param {Page} page */

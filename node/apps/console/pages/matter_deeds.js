@@ -6,8 +6,8 @@ import { address, el, facts, foreign, person, sure, when } from "./show.js";
 import { sentence, t, t_or } from "./words.js";
 
 // The page that settles a matter, by its subject (node/control/matter.h). An empty id opens the page's list.
-/** @param {Matter} matter */
-function place_of({ subject, subject_id, agency }) {
+/** @param {Matter} matter @param {Page} page */
+function place_of({ subject, subject_id, agency, cause_id }, page) {
   const id = subject_id || undefined;
   /** @type {Record<string, () => string | false>} */
   const places = {
@@ -17,7 +17,7 @@ function place_of({ subject, subject_id, agency }) {
     group: () => address("groups", { name: id }),
     held: () => address("quarantine", { entry: id }),
     hits: () => may("records") && address("hits"),
-    notification: () => address("notifications", { id, from: agency }),
+    notification: () => address("notifications", { id, from: cause_id === "findings.disowned" ? page.user.agency : agency }),
     object: () => address("dossier", { id }),
     objections: () => address("objections", { about: id }),
     permission: () => address("requests"),
@@ -83,7 +83,7 @@ function remedy(matter, page) {
 
 /** @param {Matter} matter a row of api/matters @param {Page} page */
 export function matter_buttons(matter, page) {
-  const place = page.user.role === "reader" ? null : place_of(matter),
+  const place = page.user.role === "reader" ? null : place_of(matter, page),
     waits = matter.subject === "act",
     signs = matter.cause_id === "agreement.to-sign" && may("sign") && may("policy"),
     claims = page.user.role !== "reader" && matter.cause_id === "routing.claims",
@@ -92,7 +92,7 @@ export function matter_buttons(matter, page) {
   const acknowledges = !alert && may("decide") && matter.acts.includes("acknowledge");
   return [
     // Acknowledging settles nothing, so the user learns who can.
-    !waits && !signs && !place_of(matter) && remedy(matter, page),
+    !waits && !signs && !place_of(matter, page) && remedy(matter, page),
     place && el("a", { href: place }, t("settle.open." + matter.subject)),
     claims && el("a", { href: address("routes", { group: sure(matter.values)[0] }) }, t("page.routes")),
     waits && unconfirmed(matter, page),

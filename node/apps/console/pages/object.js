@@ -17,7 +17,7 @@ const strings = (...values) => [...new Set(values.filter(Array.isArray).flat().m
 
 /** The values that a pattern compares with. @param {unknown} pattern */
 export const quoted = (pattern) =>
-  [...string(pattern).matchAll(/(\.)?'((?:[^'\\]|\\.)*)'/g)]
+  [...string(pattern).matchAll(/(\.|_ref\.type = )?'((?:[^'\\]|\\.)*)'/g)]
     .filter((match) => !match[1])
     .map((match) => match[2].replace(/\\(.)/g, "$1"));
 
@@ -123,6 +123,7 @@ export function stored_facts(answer, of_event = false) {
     : [
         [t("person.born"), person_of(answer)?.births.join(", ")],
         [t("aliases"), words(strings(said.aliases, said.x_mitre_aliases).filter((each) => each !== said.name))],
+        [t("wave.port"), /_port = (\d+)]$/.exec(string(said.pattern))?.[1]],
         [t("pattern"), string(said.pattern) && el("span", { class: "value" }, foreign(said.pattern, 200))],
         [t("labels"), words(labels.filter((each) => !/^(misp-galaxy|tlp):/i.test(each)))],
         [
@@ -135,7 +136,9 @@ export function stored_facts(answer, of_event = false) {
         [t("confidence.name"), typeof said.confidence === "number" && number(said.confidence)],
         [t("sightings"), sightings(answer.sightings)],
       ];
-  rows.push([t("conditions"), answer.conditions && conditions(answer.conditions).length > 0 && conditions(answer.conditions)]);
+  const { gradings, ...binding } = answer.conditions ?? {};
+  rows.push([t("grading"), Boolean(gradings) && conditions({ gradings })]);
+  rows.push([t("conditions"), conditions(binding).length > 0 && conditions(binding)]);
   rows.push([t("passed.on"), answer.via && foreign(answer.via)]);
   rows.push([t("oneway.came"), answer.link && t("oneway.word", { link: answer.link })]);
   return [
@@ -149,7 +152,7 @@ export function stored_facts(answer, of_event = false) {
 /** @param {Stored} answer of the node @param {Page} page */
 export function object(answer, page) {
   const said = answer.object,
-    text = string(said.description),
+    text = string(said.description) || string(misp(said)?.attribute?.comment),
     who = person_of(answer);
   return el(
     "article",

@@ -59,7 +59,7 @@ function place_of(row) {
 /** @param {PublicationRow} row @param {number} since @param {Map<string, number> | undefined} concerns */
 function item(row, since, concerns) {
   const count = concerns?.get(row.cover) ?? 0,
-    others = !row.cover && !row.rough && row.parts > 1 && !is_file(row);
+    others = !row.cover && !row.rough && row.parts > 1 && !is_file(row) && !is_notification(row);
   // A report or a single object is read in its dossier, which leads on to the whole publication.
   const read = row.cover || (row.parts === 1 && row.id),
     href = !row.own && read ? address("dossier", { id: read }) : place_of(row);
@@ -165,11 +165,12 @@ function parts(whole, asked, page) {
   return rows.length > 0 && section([t("publication.parts"), el("small", {}, number(whole.parts))], node);
 }
 
-// A publication is no object, so its report stands for it, or else its first part.
+// A publication is no object, so its report or event stands for it, or else its first part.
 /** @param {Publication} whole @param {Page} page */
 function talk_of(whole, page) {
   const all = whole.objects.map(({ id, heading }) => ({ id, title: heading, author: whole.author })),
-    subject = whole.cover.startsWith("report--") ? { id: whole.cover, title: whole.heading, author: whole.author } : all[0];
+    covered = /^(report|x-misp-event)--/.test(whole.cover),
+    subject = covered ? { id: whole.cover, title: whole.heading, author: whole.author } : all[0];
   return whole.parts > 0 && subject && comments([subject], page, all);
 }
 
@@ -198,6 +199,7 @@ export async function publication_page(page) {
         el("div", { class: "buttons" }, buttons),
       ),
       el("p", { class: "quiet" }, tlp(whole.label), " ", joined(about, " · ")),
+      whole.recalled && whole.parts === 0 && el("p", {}, t("publication.erased")),
       whole.cover && el("p", { class: "quiet" }, t("count.rule")),
     ),
     whole.own && page.user.role !== "reader" && publication_reach(asked.id, page.signal),

@@ -6,7 +6,7 @@ import { shown, stored_facts } from "./object.js";
 import { publication_page, publication_pages, publication_search } from "./publications.js";
 import { reach_of, reach_picture, recall_badge, recall_rows } from "./reach.js";
 import { address, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
-import { is_kept } from "./terms.js";
+import { is_kept, recall_reason } from "./terms.js";
 import { hold_mark } from "./wholes.js";
 import { t } from "./words.js";
 
@@ -21,8 +21,9 @@ function recalls(blocks) {
     found.set(key, { ...one, waiting: one.waiting + block.waiting, receipts: one.receipts.concat(block.receipts) });
   }
   return [...found.values()].map((one) => {
-    const state = recall_badge(one);
-    const summary = el("summary", {}, state, " ", foreign(one.reason, 160), " ", el("span", { class: "quiet" }, when(one.since)));
+    const state = recall_badge(one),
+      reason = foreign(recall_reason(one.reason), 160);
+    const summary = el("summary", {}, state, " ", reason, " ", el("span", { class: "quiet" }, when(one.since)));
     return el(
       "details",
       { class: "one-recall", open: one.waiting > 0 },

@@ -42,6 +42,15 @@ export function title_of({ title = "", object, type = String(Object(object).type
   return title && title !== type_words(type) ? title : type_name(type);
 }
 
+/** A recall's reasons that nobody has typed. Partners get them in English. */
+export const USUAL_REASONS = {
+  back: "Its author has taken the comment back.",
+  harmless: "a false positive: its author has accepted a report that it is harmless",
+};
+/** @param {string} text */
+export const recall_reason = (text) =>
+  t_or("recall.usual." + Object.entries(USUAL_REASONS).find(([, words]) => words === text)?.[0], text);
+
 /** @type {Values} */
 export const verdict_tones = { block: "bad", detect: "warn", harmless: "good", context: "" };
 
@@ -49,7 +58,7 @@ export const verdict_tones = { block: "bad", detect: "warn", harmless: "good", c
 export function verdict_badge({ verdict, verdict_reason, never_block, value_kind }) {
   if (never_block || verdict_reason === "never-block") return badge(t("verdict.never"), "good");
   if (!verdict || verdict === "none") return null;
-  const node = badge(t("verdict." + verdict), verdict_tones[verdict]);
+  const node = badge(t("verdict." + (verdict_reason === "own-benign" ? "own" : verdict)), verdict_tones[verdict]);
   node.title = reason_words(verdict_reason, { value_kind });
   return node;
 }
@@ -58,7 +67,7 @@ export function verdict_badge({ verdict, verdict_reason, never_block, value_kind
 export function link_to(thing, most = 120) {
   const href =
     thing.value || !thing.id ? address("search", { value: thing.value || thing.title }) : address("dossier", { id: thing.id });
-  return el("a", { href, class: thing.value && thing.value === thing.title ? "value" : null }, cut(title_of(thing), most));
+  return el("a", { href, class: thing.value && thing.title?.startsWith(thing.value) ? "value" : null }, cut(title_of(thing), most));
 }
 
 /** Like `foreign`, without a button: for links. @param {string} text @param {number} most */

@@ -1,11 +1,12 @@
 // value: the page of one value. It begins with the verdict: block or not, and why.
 import { told as answer_to } from "./act.js";
+import { asker } from "./ask.js";
 import { earlier_hits } from "./earlier.js";
 import { object, quoted, shown } from "./object.js";
 import { objections_to } from "./objections.js";
 import { address, distance, el, foreign, head, section, style, sure, table, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
-import { cut, joined, kind_label, link_to, reason_words, sources, type_name, verdict_tones } from "./terms.js";
+import { cut, joined, kind_label, link_to, OWN_LIST, reason_words, sources, type_name, verdict_tones } from "./terms.js";
 import { timeline } from "./timeline.js";
 import { number, t, t_or } from "./words.js";
 
@@ -56,6 +57,10 @@ export function verdict(told, search) {
     detail = told.verdict_detail || (never ? told.never_block : ""),
     others = (search?.verdict_reasons || []).filter((each) => each !== told.verdict_reason && each !== "mentioned");
   if (told.never_block && !never && !others.includes("never-block")) others.push("never-block");
+  const authors = told.authors.map((each) => each.agency),
+    ours = [sure(asker.user).agency, OWN_LIST],
+    overruled = told.verdict_reason === "own-benign" ? authors.filter((each) => !ours.includes(each)) : [],
+    [lead, names] = overruled.length > 0 ? [t("value.overruled"), overruled] : [t("value.sources"), authors];
   return el(
     "div",
     { class: "verdict " + (never ? "good" : verdict_tones[told.verdict]) },
@@ -73,7 +78,7 @@ export function verdict(told, search) {
       search?.verdict_lacking && el("p", {}, el("strong", {}, t("verdict.lacking")), " ", foreign(search.verdict_lacking, 160)),
       search && scored_apart(told, never),
       others.length > 0 && el("p", {}, t("verdict.others"), " ", others.map((each) => reason_words(each, told)).join("; "), "."),
-      search && el("p", {}, t("value.sources"), ": ", sources(told.authors.map((each) => each.agency))),
+      search && el("p", {}, lead, ": ", sources(names)),
     ),
     search && score(told, search.score),
   );

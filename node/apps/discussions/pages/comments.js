@@ -2,7 +2,7 @@
 // it with `await comments([subject], page)`. A comment is plain text: no Markdown and no links.
 import { may, told } from "./act.js";
 import { area, button, choice, dialog, field, toast } from "./forms.js";
-import { answers, answers_to_all, objection, standing, stands } from "./objections.js";
+import { answers, answers_to_all, objection, standing, stands, take_back } from "./objections.js";
 import { source_fold } from "./own_source.js";
 import { address, badge, card, el, empty, foreign, part_of, person, plain, problem, put, style, tlp, when } from "./show.js";
 import { is_kept, kind_label } from "./terms.js";
@@ -137,13 +137,6 @@ export const dispute_button = (indicators, value, page) =>
 
 // --- reading ---
 
-/** @param {CommentRow} each @param {Reload} refresh */
-async function take_back(each, refresh) {
-  const submit = () => told("recall", { cause: 1, reason: "Its author has taken the comment back.", ids: [each.id] });
-  const note = el("p", {}, t("comments.back.note"));
-  if (await dialog(t("comments.back"), note, t("comments.back"), submit, { kind: "danger" })) await refresh();
-}
-
 /** @param {CommentRow} each */
 const subject_link = (each) => el("a", { href: address("dossier", { id: each.about }) }, foreign(each.title, 120));
 
@@ -179,7 +172,7 @@ function comment(each, { here, wish, answered }, page, refresh) {
         { class: "buttons" },
         wish && answers(wish, page),
         button(t("comments.reply"), reply, "link"),
-        each.own && button(t("comments.back"), () => take_back(each, refresh), "link"),
+        each.own && take_back(each.id, each.kind, each.kind === "dispute" ? page.reload : refresh),
       ),
   );
 }
@@ -200,7 +193,7 @@ function offers(subjects, parts, page, refresh) {
     some.length > 0 && button(t("comments." + kind), async () => (await write(kind, some, page)) && refresh());
   return [
     offer("comment", subjects),
-    offer("propose", of_type(subjects, "report", "indicator", "observed-data")),
+    offer("propose", of_type(subjects, "report", "x-misp-event", "indicator", "observed-data")),
     offer("dispute", of_type([...subjects, ...parts.filter((part) => !subjects.some((each) => each.id === part.id))], "indicator")),
   ];
 }

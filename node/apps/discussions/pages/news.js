@@ -2,7 +2,7 @@
 import { told } from "./act.js";
 import { button } from "./forms.js";
 import { address, el, empty, foreign, last_day, problem, section, tlp, when } from "./show.js";
-import { cut, type_name } from "./terms.js";
+import { cut, recall_reason, type_name } from "./terms.js";
 import { mark_read } from "./unread.js";
 import { number, sentence, t, t_or } from "./words.js";
 
@@ -64,7 +64,7 @@ function row(each, page) {
       ENDING.includes(each.kind) ? last_day(each.value ?? "") : foreign(each.value, 200),
     );
   const key = "news.kind." + each.kind + (each.kind === "dispute" && each.value ? ".value" : "");
-  const text = each.no_record ? t("requests.no.record") : each.text + (each.cut ? "…" : "");
+  const text = each.no_record ? t("requests.no.record") : recall_reason(each.text) + (each.cut ? "…" : "");
   const filed = each.case && [
     " · ",
     t("case"),

@@ -4,6 +4,7 @@ import { may, told } from "./act.js";
 import { area, button, dialog, toast } from "./forms.js";
 import { source_fold } from "./own_source.js";
 import { address, badge, card, el, empty, foreign, head, problem, put, section, style, tlp, when } from "./show.js";
+import { USUAL_REASONS } from "./terms.js";
 import { sentence, t } from "./words.js";
 
 await Promise.all([style("act.css"), style("comments.css")]);
@@ -83,6 +84,16 @@ export function answers_to_all(rows, page) {
   ];
 }
 
+/** The button for an own comment. @param {string} id @param {string} kind @param {Reload} refresh */
+export function take_back(id, kind, refresh) {
+  const press = async () => {
+    const submit = () => told("recall", { cause: 1, reason: USUAL_REASONS.back, ids: [id] }),
+      note = el("p", {}, t("comments.back.note"), kind === "dispute" && [" ", t("objection.back.note")]);
+    if (await dialog(t("comments.back"), note, t("comments.back"), submit, { kind: "danger" })) await refresh();
+  };
+  return button(t("comments.back"), press, "link");
+}
+
 // --- showing ---
 
 /** What it says, and what has become of it. @param {Wish} each @param {Content} [value_kind] */
@@ -109,6 +120,7 @@ export const objection = (each, page) =>
     each.text && el("p", { class: "words" }, foreign(each.text, 1200)),
     each.answer && el("blockquote", {}, foreign(each.author, 80), ": ", foreign(each.answer, 600)),
     answerable(each) && el("div", { class: "buttons" }, answers(each, page)),
+    each.own && each.comment && may("share") && el("div", { class: "buttons" }, take_back(each.comment, each.kind, page.reload)),
   );
 
 /** @param {ObjectionRow[]} rows @param {boolean} more @param {Page} page */
@@ -133,9 +145,11 @@ export const stands = (each) => each.kind !== "proposal" && each.state !== "acce
 /** For the place below a value's verdict. It stays empty if nobody objects. @param {string} value @param {Page} page */
 export function objections_to(value, page) {
   const place = el("div", {});
-  const fill = (/** @type {ObjectionList} */ { objections, more }) =>
-    objections.some(stands) &&
-    put(place, section(t("page.objections"), el("p", {}, t("objection.note")), listed(objections.filter(stands), more, page)));
+  const fill = (/** @type {ObjectionList} */ { objections, more }) => {
+    const rows = objections.filter(stands),
+      note = rows.some((each) => !each.own) && el("p", {}, t("objection.note"));
+    if (rows.length > 0) put(place, section(t("page.objections"), note, listed(rows, more, page)));
+  };
   told("objection list", { about: value }, page.signal).then(fill, (error) => put(place, problem(error)));
   return place;
 }

@@ -233,6 +233,9 @@ def who_has_acted(page, cert, sent):
     shows(page, 3)
     check_equal(page.all(".findings input"), [], "only a recipient marks")
     page.judge("notification-sent")
+    page.go("Inbox")
+    page.click("See the hosts")
+    must(lambda: page.all(".answers tbody tr"), 20, "the matter about 'not ours' leads to our own notification", page.text)
 
 
 @story
