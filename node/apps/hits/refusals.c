@@ -8,7 +8,8 @@ const struct refusal_row refusals_of_hits[] = {
     {"hit.value", "value {number} cannot be asked, so nothing was: {why}", NULL},
     {"hit.case-large", "the case has more than {most} records: name the values", ", or use `comity hit deconflict`"},
     {"hit.no-value",
-     "the case has no value that can be asked (a name needs a date of birth, a telephone number its country): name the values",
+     "the case has no value that can be asked (a name needs a date of birth, a telephone number its country; protected "
+     "persons are left out): name the values",
      ", or add records with `comity case add`"},
     {"hit.keys", "these values have more than {most} keys: ask fewer at a time", ", or use `comity hit deconflict`"},
     {"hit.case-closed", "the case is closed: only an open case may ask", NULL},

@@ -8,7 +8,7 @@ VERB(ASK_HIT, "ask", "hit ask", TABLE(ask_hit), BY_LOGIN | BY_USERS, SHOWS | NEE
      hit_ask)
 /* Reply: {asked, by, case, id, waiting, values: [{hit_at, kind, value}], partners: [{agency, complete, result}], unanswered:
    [{agency, kind, values: how many, first: of them in `values`, reason, why}], skipped: [{reason, value, why}], skipped_more, hits:
-   as for "found"}. */
+   as for "found", outdated: only if a value was corrected or erased since}. */
 VERB(ASK_HIT, "show", "hit show", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), hit_ask_show)
 /* The hits of one case, or (an empty name) of all. Reply: {hits: [{agency, case, value, kind, grade, found, question, and the
    drafted request: request_kind, text, purpose, legal_basis, tlp, command}], more, skipped and skipped_more: of a listed case}.

@@ -110,6 +110,8 @@ static enum err question_words(struct buf *out, struct bytes document) {
     if (document_string(document, "group").size > 0) return search_ask_words(out, document);
     print_facts(out, document, "question: id, case, asked (UTC): asked, by");
     print_line(out, "values", "%zu%s", count, count == 0 ? ": they were erased" : "");
+    if (document_flag(document, "outdated"))
+        buf_put_text(out, "A value was corrected or erased since, and its answers went with it. Ask again.\n");
     buf_put_u8(out, '\n');
     print_table(out, document, "partners", "partner: agency, result", cells);
     if (document_count(document, "unanswered") > 0) buf_put_u8(out, '\n');
@@ -341,7 +343,7 @@ const struct command cmd_hit = {
         "'+43 660 555 0123', an IBAN, a wallet, 'plate:W 12345 X'. Each partner gives a hit, no hit or no answer, and learns only\n"
         "the kind of value. A hit comes with a drafted request. Exit code 0: a hit; 1: no hit anywhere; 3: no hit, but some\n"
         "values, which are named, were not compared. A telephone number without its country is compared under the policy's\n"
-        "`own: {nation: AT}`, as a possible hit.\n"
+        "`own: {nation: AT}`, as a possible hit. A witness, victim or minor is asked only as a VALUE.\n"
         "`offer` lists a case, so that these partners' questions can hit its values. `deconflict` also asks them regularly: if\n"
         "both sides do so, both get an open matter when their cases share a subject. `found` shows the hits, and for one\n"
         "listed case the values that cannot be compared.\n"

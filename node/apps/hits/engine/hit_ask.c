@@ -8,6 +8,7 @@
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/formats/stix/roles.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
@@ -54,6 +55,7 @@ static enum err typed_read(struct engine *engine, struct client *client, const s
     return OK;
 }
 
+/* A hit would tell of a witness, victim or minor, so these are asked only by name. */
 static enum err records_read(struct engine *engine, struct client *client, const struct case_file *file,
                              struct hit_values *values) {
     struct hit_record_walk walk = {.kinds = UINT32_MAX, .home = nations_country(engine, engine->agency_id)};
@@ -61,7 +63,7 @@ static enum err records_read(struct engine *engine, struct client *client, const
     size_t count = 0;
     for (uint64_t after = 0; values->key_count <= KEYS_MAX && case_row_next(engine, file->id, CASE_ROW_RECORD, &after, &row);) {
         struct own_record record;
-        if (!own_record_of(engine, &row, &record)) continue;
+        if (!own_record_of(engine, &row, &record) || roles_of(record.item.text) != 0) continue;
         const struct secrecy secrecy = own_record_secrecy(engine, &record);
         if (!secrecy_shown(engine, &client->principal, &secrecy)) continue;
         if (++count > RECORDS_READ) return server_refuse_as(client, ERR_LIMIT, "hit.case-large", WITH(most, RECORDS_READ));

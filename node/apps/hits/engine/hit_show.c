@@ -10,6 +10,7 @@
 #include "node/engine/base/runtime/id_choice.h"
 #include "node/engine/base/runtime/answer.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/formats/stix/roles.h"
 #include "node/formats/stix/title.h"
 #include "node/engine/sharing/exchange/reply.h"
 
@@ -34,8 +35,9 @@ struct showing {
     struct tally *tallies;
     size_t partner_count;
     struct document_rows values, unanswered, hits;
-    uint64_t more;   /* hits that did not fit */
-    bool of_records; /* the question was about the whole case */
+    uint64_t more;      /* hits that did not fit */
+    bool outdated;      /* one of its values was corrected or erased since, and is left out with its answers */
+    struct buf records; /* the keys of those whose values were asked; empty: the values were typed */
     struct keyless_shown keyless;
 };
 
@@ -55,15 +57,30 @@ static struct hit_result result_of(const struct showing *showing, const struct h
     return result;
 }
 
-/* A file is compared by its hash, which tells people nothing. False: the value is no file's. */
-static bool file_title(const struct showing *showing, const struct hit_point *point, struct title *out) {
+/* False: the value was typed. */
+static bool record_of(const struct showing *showing, const struct hit_point *point, struct own_record *out) {
+    struct case_row row;
+    return point->record.size > 0 && case_row_find(showing->engine, showing->file.id, CASE_ROW_RECORD, point->record.data, &row) &&
+           own_record_of(showing->engine, &row, out);
+}
+
+static bool was_asked(const struct showing *showing, const struct case_row *record) {
+    for (size_t at = 0; at < showing->records.size; at += CASE_KEY_BYTES)
+        if (memcmp(showing->records.data + at, record->key, CASE_KEY_BYTES) == 0) return true;
+    return false;
+}
+
+/* Names the protected persons whom a question about the whole case has left out. */
+static void protected_put(struct showing *showing, uint64_t asked_ms) {
     struct own_record own;
     struct case_row row;
-    if (point->record.size == 0 || !case_row_find(showing->engine, showing->file.id, CASE_ROW_RECORD, point->record.data, &row))
-        return false;
-    if (!own_record_of(showing->engine, &row, &own) || !bytes_equal_text(own.item.type, "file")) return false;
-    (void)title_of(out, &own.item);
-    return true;
+    for (uint64_t after = 0; case_row_next(showing->engine, showing->file.id, CASE_ROW_RECORD, &after, &row);) {
+        if (row.changed_ms > asked_ms || !own_record_of(showing->engine, &row, &own) || roles_of(own.item.text) == 0) continue;
+        const struct secrecy secrecy = own_record_secrecy(showing->engine, &own);
+        if (was_asked(showing, &row) || !secrecy_shown(showing->engine, showing->principal, &secrecy)) continue;
+        keyless_add(&showing->keyless, "protected", bytes_of_text(TITLE_OF(&own.item)),
+                    "a witness, victim or minor is asked only if you name the value");
+    }
 }
 
 /* A member's no has the label of its offer, as its yes has. */
@@ -91,7 +108,10 @@ static void value_put(struct showing *showing, const struct hit_asked *asked, co
         places.count++;
     }
     struct title title = {0};
-    const bool file = file_title(showing, point, &title);
+    struct own_record own;
+    /* A file is compared by its hash, which tells people nothing. */
+    const bool file = record_of(showing, point, &own) && bytes_equal_text(own.item.type, "file");
+    if (file) (void)title_of(&title, &own.item);
     document_row(&showing->values, KEY_IF(file, KEY("file", title.text)), KEY("hit_at", &places),
                  KEY("kind", comparison_kind_name(asked->kind)), KEY_IF(community, KEY("no", no)), KEY("value", point->text),
                  KEY_IF(community, KEY("yes", &names)));
@@ -105,11 +125,12 @@ static void value_put(struct showing *showing, const struct hit_asked *asked, co
 static uint64_t values_put(struct showing *showing, const struct hit_asked *asked, const struct hit_points *points) {
     uint64_t shown = 0;
     for (size_t i = 0; i < points->real; i++) {
+        showing->outdated |= points->points[i].erased;
         if (!hit_point_leads(points, i)) continue;
         const struct secrecy secrecy = find_secrecy(showing->engine, &showing->file, points->points[i].record);
         if (!showing->group_id && !secrecy_shown(showing->engine, showing->principal, &secrecy)) continue;
         shown |= 1ull << i;
-        showing->of_records |= points->points[i].record.size > 0;
+        buf_put(&showing->records, points->points[i].record);
         value_put(showing, asked, &points->points[i]);
     }
     return shown;
@@ -159,7 +180,8 @@ static bool partners_put(const struct showing *showing, struct bytes ids, struct
         const struct tally *tally = &showing->tallies[k];
         const char *result = tally->hit ? "hit" : tally->waits ? "waiting" : tally->unanswered ? "not-answered" : "no-hit";
         document_row(rows, KEY("agency", AGENCY(showing->engine, ids.data + k * AGENCY_ID_BYTES)),
-                     KEY("complete", (bool)(!tally->unanswered && showing->keyless.rows.count + showing->keyless.more == 0)),
+                     KEY("complete", (bool)(!tally->unanswered && !showing->outdated &&
+                                            showing->keyless.rows.count + showing->keyless.more == 0)),
                      KEY("result", result), KEY_IF(tally->tlp != TLP_NONE, KEY("tlp", tlp_name(tally->tlp))));
         waiting |= tally->waits;
     }
@@ -189,14 +211,18 @@ enum err hit_show(struct engine *engine, struct client *client, uint64_t tag, co
     for (; next[HIT_ID_BYTES - 1] < UINT8_MAX && question_read(&showing, next, &asked); next[HIT_ID_BYTES - 1]++)
         question_put(&showing, &asked);
     showing.keyless.asked_ms = first.asked_ms;
-    if (showing.of_records) keyless_show(&showing.keyless, engine, showing.principal, case_id);
+    if (showing.records.size > 0) keyless_show(&showing.keyless, engine, showing.principal, case_id);
+    if (showing.records.size > 0) protected_put(&showing, first.asked_ms);
+    showing.values.values.failed |= showing.records.failed;
     const bool waiting = partners_put(&showing, first.partners, &partners);
     document_map(&document, KEY_TIME("asked", first.asked_ms), KEY("by", first.by), KEY("case", showing.file.name),
                  KEY_IF(showing.group_id, KEY("group", group ? group_name(group) : "")), KEY("hits", &showing.hits),
-                 KEY_HEX("id", id, HIT_GROUP_BYTES), KEY("more", showing.more), KEY("partners", &partners),
+                 KEY_HEX("id", id, HIT_GROUP_BYTES), KEY("more", showing.more),
+                 KEY_IF(showing.outdated, KEY("outdated", showing.outdated)), KEY("partners", &partners),
                  KEY("skipped", skipped ? skipped : &showing.keyless.rows), KEY("skipped_more", showing.keyless.more),
                  KEY("unanswered", &showing.unanswered), KEY("values", &showing.values), KEY("waiting", waiting));
     free(showing.tallies);
+    buf_free(&showing.records);
     buf_free(&showing.keyless.rows.values);
     buf_free(&showing.values.values);
     buf_free(&showing.unanswered.values);

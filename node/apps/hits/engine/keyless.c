@@ -17,13 +17,16 @@ struct examining {
     bool found;
 };
 
+void keyless_add(struct keyless_shown *out, const char *reason, struct bytes value, const char *why) {
+    if (out->rows.count < SHOWN_MAX)
+        document_row(&out->rows, KEY("reason", reason), KEY("value", value), KEY("why", why));
+    else
+        out->more++;
+}
+
 static void gap_note(struct examining *examining, const char *reason, struct bytes value, const char *why) {
     examining->found = true;
-    if (!examining->shown) return;
-    if (examining->shown->rows.count < SHOWN_MAX)
-        document_row(&examining->shown->rows, KEY("reason", reason), KEY("value", value), KEY("why", why));
-    else
-        examining->shown->more++;
+    if (examining->shown) keyless_add(examining->shown, reason, value, why);
 }
 
 static void particular_examine(void *context, const struct particular *particular) {

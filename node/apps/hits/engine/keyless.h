@@ -32,6 +32,7 @@ struct keyless_shown {
     uint64_t more;
     uint64_t asked_ms; /* set it for a question: a record that was entered later is no part of that */
 };
+void keyless_add(struct keyless_shown *out, const char *reason, struct bytes value, const char *why);
 /* Gets those that the principal may see. If more than KEYLESS_READ_MAX records are not yet examined, these count as `more`. */
 #define KEYLESS_READ_MAX 2048
 void keyless_show(struct keyless_shown *out, struct engine *engine, const struct principal *principal,

@@ -552,6 +552,22 @@ static void test_large_case(void **state) {
     world_close(world);
 }
 
+/* A question about the whole case leaves the victim out. Its result says so, and also that a value has gone since. */
+static void test_result_names_what_it_lacks(void **state) {
+    struct world *world = *state = pair_open(2, 5290, "yes");
+    char id[17];
+    world_must(world, A, "case add lark --value 'Мухаммед Образцов 1980-03-04' --role victim");
+    world_must(world, A, "case add lark --value other.example --value " OTHER_IBAN);
+    assert_int_equal(ask(world, A, ""), UNANSWERED);
+    assert_true(said(world, "\"reason\":\"protected\"") && !said(world, "outdated"));
+    (void)snprintf(id, sizeof id, "%s", strstr(world_said(world), "\"id\":\"") + strlen("\"id\":\""));
+    assert_int_equal(ask(world, A, "'Мухаммед Образцов 1980-03-04'"), HIT);
+    world_must(world, A, "ledger erase other.example --reason wrong");
+    (void)world_ask(world, A, "hit show %s", id);
+    assert_true(said(world, "Ask again"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_three_results),
@@ -569,6 +585,7 @@ int main(void) {
         world_test(test_covert),
         world_test(test_large_case),
         world_test(test_console_user),
+        world_test(test_result_names_what_it_lacks),
     };
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     for (size_t i = 0; i < countof(taps); i++) buf_free(&taps[i].heard);
