@@ -117,6 +117,30 @@ static void test_alert_without_a_record(void **state) {
     world_close(world);
 }
 
+/* A changed record goes to c alone, and so ends at b, which has an alert about it. */
+static void test_recipient_loses_the_record(void **state) {
+    struct world *world = world_open(3, 62);
+    char later[400];
+    (void)state;
+    record_publish(world, TO_B);
+    alert_send(world, RECORD, TO_B);
+    assert_false(police_says(world, A, "matter", "is not published"));
+    const char *changed = world_file(world, "later.json",
+                                     "{\"type\":\"identity\",\"spec_version\":\"2.1\",\"id\":\"" RECORD "\",\"name\":\"" NAME "\","
+                                     "\"created\":\"2025-01-01T00:00:00.000Z\",\"modified\":\"2025-06-01T00:00:00.000Z\","
+                                     "\"identity_class\":\"individual\",\"x_passport_number\":\"K5550172\"}");
+    snprintf(later, sizeof later, "publish %s --tlp amber --personal " GROUNDS, changed);
+    assert_non_null(strstr(world_must(world, A, "%s --to c --dry-run --json", later), "\"recalled_named\":[\"" NAME));
+    world_must(world, A, "%s --to c", later);
+    world_run(world, MINUTE);
+    assert_true(police_says(world, A, "matter", "for one of its recipients"));
+    world_must(world, A, "%s --to b,c", later);
+    world_run(world, MINUTE);
+    assert_false(police_says(world, A, "matter", "is not published"));
+    assert_true(police_says(world, B, "search K5550172", "WANTED"));
+    world_close(world);
+}
+
 static void test_tasks_and_requests(void **state) {
     struct world *world = world_open(3, 53);
     (void)state;
@@ -279,16 +303,12 @@ static void test_case_warns_before_it_ends(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_every_check_shows_the_alert),
-                                       world_test(test_alert_about_an_abbreviated_id),
-                                       world_test(test_lines_of_a_passport),
-                                       world_test(test_namesake_does_not_replace_a_corrected_record),
-                                       world_test(test_alert_without_a_record),
-                                       world_test(test_tasks_and_requests),
-                                       world_test(test_correction_names_and_mends_the_rest),
-                                       world_test(test_correction_names_its_fields),
-                                       world_test(test_witnesses_stay_in_their_case),
-                                       world_test(test_reload_names_its_reach),
-                                       world_test(test_case_warns_before_it_ends)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_every_check_shows_the_alert), world_test(test_alert_about_an_abbreviated_id),
+        world_test(test_lines_of_a_passport),         world_test(test_namesake_does_not_replace_a_corrected_record),
+        world_test(test_alert_without_a_record),      world_test(test_recipient_loses_the_record),
+        world_test(test_tasks_and_requests),          world_test(test_correction_names_and_mends_the_rest),
+        world_test(test_correction_names_its_fields), world_test(test_witnesses_stay_in_their_case),
+        world_test(test_reload_names_its_reach),      world_test(test_case_warns_before_it_ends)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,7 +3,7 @@
 #include "gossip/statements/alert.h"
 #include "gossip/statements/share.h"
 #include "node/engine/holdings/own_records/person_status.h"
-#include "node/engine/holdings/objects/stored.h"
+#include "node/engine/holdings/objects/holders.h"
 #include "node/engine/holdings/objects/walk.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/holdings/recall/recalls.h"
@@ -59,13 +59,40 @@ static bool task_waits(struct engine *engine, const struct object_view *view, co
     return task->due_ms != 0 && (out->ours || agency_is_own(engine, view->author)) && !status_task_done(engine, view);
 }
 
+/* Adds the agencies that hold a version of this agency's object. False: they are not all known here. */
+static bool holders_add(struct engine *engine, struct bytes id, struct buf *agencies) {
+    const struct stored_versions stored = stored_versions(engine, id);
+    struct holders holders = {};
+    bool known = stored_current(stored, engine->agency_id) != nullptr;
+    for (const struct stored_version *each = stored.list; known && each < stored.list + stored.count; each++) {
+        if (!each->shown || !holders_own(engine, each)) continue;
+        holders_of(engine, stored, each->version.modified_ms, nullptr, &holders);
+        buf_put(agencies, bytes_of_buf(&holders.agencies));
+        known = !holders.unknown;
+    }
+    holders_free(&holders);
+    return known && !agencies->failed;
+}
+
+/* An alert goes to B with its record. A later version of the record goes to C alone, and so ends at B (recall/ends/narrow.h). */
+static bool recipient_lacks(struct engine *engine, struct bytes alert, struct bytes record) {
+    SCOPED struct buf alerted = {};
+    struct holders informed = {};
+    bool lacks = false;
+    if (holders_add(engine, alert, &alerted) && holders_add(engine, record, &informed.agencies))
+        for (size_t at = 0; at < alerted.size; at += 8) lacks |= !holders_agency(&informed, alerted.data + at);
+    holders_free(&informed);
+    return lacks;
+}
+
 static bool record_lacks(struct engine *engine, const struct object_view *view) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (!bytes_equal_text(view->item.type, ALERT_TYPE) || !agency_is_own(engine, view->author)) return false;
     lapses_of(engine)->alerts = true;
-    const struct stored_versions stored = stored_versions(engine, about_text(&view->item, room));
+    const struct bytes record = about_text(&view->item, room);
+    const struct stored_versions stored = stored_versions(engine, record);
     for (size_t i = 0; i < stored.count; i++)
-        if (stored.list[i].current) return false;
+        if (stored.list[i].current) return recipient_lacks(engine, view->item.id, record);
     return stored.err == OK;
 }
 
@@ -142,8 +169,8 @@ void lapses_matters(struct engine *engine, const struct matter_visitor *visitor)
             task_words(engine, &matter, &lapse);
         } else {
             matter_cause(&matter, "alert.without-record",
-                         "an alert of this agency names a person's record that is not published, or has ended, so no check finds "
-                         "it: publish the record, or recall the alert");
+                         "an alert of this agency names a person's record that is not published, or has ended, for one of its "
+                         "recipients, so no check there finds it: publish the record to all of them, or recall the alert");
             matter_command(&matter, "comity alert %s %s", lapse.id[0] ? "show" : "list", lapse.id);
             matter_subject(&matter, ABOUT_ALERT, bytes_of_text(lapse.id), 0);
         }

@@ -1,5 +1,5 @@
-/* lapses: the tasks that may become overdue, and this agency's alerts about a record that is not stored. Both are open matters.
-   The list is made from the index (node/formats/stix/about.h), and anew when such an object has come or gone. */
+/* lapses: the tasks that may become overdue, and this agency's alerts about a record that a recipient lacks. Both are open
+   matters. The list is made from the index (node/formats/stix/about.h), and anew when such an object has come or gone. */
 #ifndef NODE_LAPSES_H
 #define NODE_LAPSES_H
 

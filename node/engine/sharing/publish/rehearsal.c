@@ -12,6 +12,8 @@
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/title.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/base/runtime/guest_rows.h"
 
@@ -41,7 +43,11 @@ static void fate_add(struct rehearsal *rehearsal, const uint8_t *agency_id, enum
         return;
     }
     if (fates->counts[fate]++ >= REHEARSAL_NAMED_MAX) return;
-    if (item->observable_count > 0) observable_text(&value, item->observables[0]);
+    /* People know a person by the name, and not by the first number. */
+    if (bytes_equal_text(item->type, "identity") && jsonpick_has(item->text, "identity_class", "individual"))
+        buf_put_text(&value, TITLE_OF(item));
+    else if (item->observable_count > 0)
+        observable_text(&value, item->observables[0]);
     const bool named = value.size > 0 && value.size <= NAME_BYTES_MAX && pack_utf8_valid(bytes_of_buf(&value));
     pack_write_str(&fates->names[fate], named ? bytes_of_buf(&value) : item->id);
     rehearsal->failed |= fates->names[fate].failed;
