@@ -219,6 +219,16 @@ static void record_name(struct buf *out, const struct sight *sight, struct bytes
     walk_leave(&walk);
 }
 
+void status_person(struct buf *out, const struct sight *sight, const struct object_view *notice) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX], author[AGENCY_ID_BYTES];
+    const struct bytes about = about_text(&notice->item, room);
+    memcpy(author, notice->author, sizeof author);
+    if (references_is_id(about))
+        record_name(out, sight, about, author);
+    else
+        about_particulars(&notice->item, person_name, out);
+}
+
 static void notice_put(struct person_status *out, const struct sight *sight, const struct object_view *view, enum status_tie tie) {
     const struct item *item = &view->item;
     uint8_t about[ITEM_VALUE_BYTES_MAX], kind[64], until[64];

@@ -27,6 +27,9 @@ void status_of(struct person_status *out, const struct sight *sight, const struc
 void status_add(struct person_status *out, const struct engine *engine, struct status_told row, const struct item *item,
                 const uint8_t author[static AGENCY_ID_BYTES]);
 
+/* Writes the person whom an alert or task is about into the empty `out`, as far as the reader may see that. Views end. */
+void status_person(struct buf *out, const struct sight *sight, const struct object_view *notice);
+
 /* Has the task's agency, or its author, reported it as done? */
 bool status_task_done(struct engine *engine, const struct object_view *task);
 

@@ -113,6 +113,7 @@ static void request_tell(struct engine *engine, const struct matter_visitor *vis
         matter_cause(&matter, about.size > 0 ? "request.about" : "request.asked", "%s asks for information (%s)%s%.*s", other,
                      inquiry_kind_name(inquiry->kind), about.size > 0 ? " about " : "", (int)about.size,
                      about.size > 0 ? (const char *)about.data : "");
+        matter_value(&matter, "%s", inquiry_urgency_name(inquiry->urgency));
         matter_command(&matter, "comity request answer %s FILE --tlp %s", id, tlp_name(inquiry_row_tlp(row)));
         if (inquiry->kind == INQUIRY_KIND_PRESERVATION) matter_command(&matter, "comity request preserve %s", id);
         matter_subject(&matter, ABOUT_REQUEST, bytes_of_text(id),

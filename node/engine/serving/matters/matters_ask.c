@@ -1,6 +1,7 @@
 /* FRAME_ASK_MATTER: lists the open matters in parts, shows one matter, or acknowledges a matter. */
 #include "crypto/units.h"
 #include "node/engine/holdings/blocking/sight.h"
+#include "node/engine/holdings/own_records/person_status.h"
 #include "node/engine/serving/matters/matters.h"
 #include "node/access/access_files.h"
 #include "node/control/requests_node.h"
@@ -23,7 +24,7 @@
 #define FORGET_MS       (30 * DAY_MS)
 #define FORGET_EVERY_MS (6 * HOUR_MS)
 
-/* Puts the description of the matter's object into its text, if the client may see that object. */
+/* Puts the description of the matter's object into its text, if the client may see that object. An alert's person comes first. */
 static void text_read(struct engine *engine, const struct client *client, struct matter *matter) {
     static uint8_t room[ITEM_TEXT_BYTES_MAX];
     struct object_view view;
@@ -31,9 +32,14 @@ static void text_read(struct engine *engine, const struct client *client, struct
     if (matter->text_cursor == 0 || object_view_at(engine, &view, matter->text_cursor) != OK) return;
     sight_of_person(&sight, engine, &client->principal);
     if (!sight_allows(&sight, &view)) return;
+    SCOPED struct buf said = {};
     const struct bytes text = jsonpick_string(view.item.text, "description", room, sizeof room);
-    matter_text(matter, text);
+    status_person(&said, &sight, &view);
+    if (said.size > 0) buf_put_text(&said, ": ");
+    buf_put(&said, text);
+    matter_text(matter, bytes_of_buf(&said));
     secret_wipe(room, text.size);
+    if (said.size > 0) secret_wipe(said.data, said.size);
 }
 
 static struct schema_list acts_list(struct buf *out, const struct matter_row *row) {

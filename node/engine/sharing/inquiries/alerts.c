@@ -226,6 +226,11 @@ static void alert_tell(struct engine *engine, const struct matter_visitor *visit
     matter_id(&matter, MATTER_ALERT, "%llu", (unsigned long long)view->cursor);
     matter_cause(&matter, presses ? "alert.urgent" : "alert.unseen", "%s sent an%s alert that nobody here has seen",
                  engine_agency_name(engine, view->author), presses ? " urgent" : "");
+    uint8_t room[32];
+    const struct bytes kind = jsonpick_string(view->item.text, "alert_kind", room, sizeof room);
+    uint64_t number = 1;
+    while (alert_kind_name(number) && !bytes_equal_text(kind, alert_kind_name(number))) number++;
+    matter_value(&matter, "%s", alert_kind_name(number) ? alert_kind_name(number) : "warning");
     if (matter_word_good(id) && id.size < 100)
         matter_command(&matter, "comity alert show %.*s", (int)id.size, (const char *)id.data);
     else
