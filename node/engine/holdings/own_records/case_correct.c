@@ -41,6 +41,21 @@ static bool says_the_same(struct bytes record, struct bytes published) {
     return restated_same(record, published, true) || (correction_changes(record, published, property_note, &differs) && !differs);
 }
 
+static void content_note(void *differs, struct bytes property, struct bytes one, struct bytes other) {
+    static const char *const keys[] = {"modified", "x_comity_correction", "x_comity_corrected", "x_comity_changed",
+                                       "x_comity_changed_earlier"};
+    for (size_t i = 0; i < countof(keys); i++)
+        if (bytes_equal_text(property, keys[i])) return;
+    property_note(differs, property, one, other);
+}
+
+/* A record that was corrected before its published copy must take the correction's date. Otherwise it would next leave as an
+   outdated version. */
+static bool anticipates(struct bytes record, struct bytes correction) {
+    bool differs = false;
+    return correction_changes(record, correction, content_note, &differs) && !differs;
+}
+
 struct outdating {
     struct engine *engine;
     struct store_batch *batch;
@@ -128,7 +143,7 @@ enum err own_records_correct(struct engine *engine, const struct client *client,
         if (!case_row_find(engine, ids.data + at, CASE_ROW_RECORD, key, &row) || !own_record_of(engine, &row, &record)) continue;
         const struct secrecy secrecy = own_record_secrecy(engine, &record);
         if (!secrecy_shown(engine, &client->principal, &secrecy)) continue;
-        const bool same = says_the_same(record.item.text, wrong);
+        const bool same = says_the_same(record.item.text, wrong) || anticipates(record.item.text, right->text);
         char matter[MATTER_BYTES] = "";
         err = same ? acting_destroys(engine) : OK;
         if (err == ERR_UNCONFIRMED) err = revision_hold(engine, client, &record, right, matter);
