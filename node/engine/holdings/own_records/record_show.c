@@ -15,13 +15,15 @@
 #include "node/formats/stix/roles.h"
 #include "node/formats/stix/title.h"
 #include "node/formats/stix/value_kind.h"
+#include "node/formats/text/date.h"
 
 #include <stdlib.h>
 
-#define TURN_RECORDS   4096
-#define TURN_BYTES     (2u << 20)
-#define TEXT_BYTES_MAX (64 * 1024) /* a longer object's text is left out of its document */
-#define HITS_MAX       1024
+#define TURN_RECORDS      4096
+#define TURN_BYTES        (2u << 20)
+#define TEXT_BYTES_MAX    (64 * 1024) /* a longer object's text is left out of its document */
+#define HITS_MAX          1024
+#define PARTICULARS_BYTES 80
 
 static bool sees(const struct engine *engine, const struct client *client, struct secrecy secrecy) {
     return secrecy_shown(engine, &client->principal, &secrecy);
@@ -50,9 +52,19 @@ void status_shown_free(struct status_shown *shown) {
     buf_free(&shown->words);
 }
 
+/* Lists a person's date of birth and first identifiers, which tell namesakes apart. */
+static void particular_add(void *context, const struct particular *particular) {
+    struct buf *out = context;
+    char date[DATE_BIRTH_BYTES];
+    const bool dated = particular->kind == PARTICULAR_PERSON && particular->born != 0 && out->size == 0;
+    if (out->size > PARTICULARS_BYTES || (!dated && particular->kind != PARTICULAR_IDENTIFIER)) return;
+    buf_put_format(out, "%s%s", out->size > 0 ? ", " : "",
+                   dated ? date_birth_text(date, particular->born) : particular->identifier.value);
+}
+
 void own_record_row_put(struct buf *out, const struct sight *sight, const struct case_row *row, const struct own_record *record,
                         enum subject_match match, bool whole) {
-    SCOPED struct buf summary = {0}, conditions = {0}, role = {0};
+    SCOPED struct buf summary = {0}, conditions = {0}, role = {0}, particulars = {0};
     struct document_rows roles = {0};
     struct status_shown status = {0};
     const struct item *item = &record->item;
@@ -63,14 +75,17 @@ void own_record_row_put(struct buf *out, const struct sight *sight, const struct
     roles_text(&role, role_bits);
     roles_rows(&roles, role_bits);
     const char *value_kind = value_kind_of_item(item);
+    if (!whole && bytes_equal_text(item->type, "identity"))
+        particulars.failed |= !particulars_of_item(item, particular_add, &particulars);
     document_map(
         out, STATUS_KEYS(&status), KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
         KEY("conditions", bytes_of_buf(&conditions)), KEY("id", item->id),
-        KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))), KEY_IF(role.size > 0, KEY("role", bytes_of_buf(&role))),
-        KEY("roles", &roles), KEY("summary", bytes_of_buf(&summary)),
+        KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))),
+        KEY_IF(particulars.size > 0, KEY("particulars", bytes_of_buf(&particulars))),
+        KEY_IF(role.size > 0, KEY("role", bytes_of_buf(&role))), KEY("roles", &roles), KEY("summary", bytes_of_buf(&summary)),
         KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
         KEY("title", TITLE_OF(item)), KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type), VALUE_KIND_KEY(value_kind));
-    out->failed |= summary.failed || conditions.failed;
+    out->failed |= summary.failed || conditions.failed || particulars.failed;
     buf_free(&roles.values);
     status_shown_free(&status);
 }

@@ -1,4 +1,4 @@
-/* A case's timeline: its notes and files, the changes of its records, what is filed under it, and what of that has ended. */
+/* A case's timeline: its notes, files and persons, its records' changes, what is filed under it, and what of that has ended. */
 #include "node/apps/casework/requests.h"
 #include "node/engine/holdings/own_records/case_history.h"
 #include "node/apps/casework/engine/cases/case_show.h"
@@ -9,6 +9,7 @@
 
 #define TIMELINE_MAX   500 /* documents in one reply */
 #define TIMELINE_BYTES (4u << 20)
+#define PERSONS_MAX    50 /* the newest; a long table of them must not push the notes out */
 
 /* A note or file tells its changes itself. */
 static bool change_put(struct buf *out, struct engine *engine, const struct client *client, const struct case_row *row) {
@@ -22,6 +23,16 @@ static bool change_put(struct buf *out, struct engine *engine, const struct clie
         !own_record_shown(engine, client, &other, &earlier))
         return false;
     document_map(out, KEY("by", change.by), KEY("corrected", TITLE_OF(&record.item)), KEY("entered_ms", change.at_ms),
+                 KEY("id", record.item.id));
+    return true;
+}
+
+static bool person_put(struct buf *out, struct engine *engine, const struct client *client, const struct case_row *row) {
+    struct own_record record;
+    struct case_person entered;
+    if (row->kind != CASE_ROW_RECORD || !own_record_shown(engine, client, row, &record)) return false;
+    if (!bytes_equal_text(record.item.type, "identity") || !case_entered_of(engine, row, &entered)) return false;
+    document_map(out, KEY("added", TITLE_OF(&record.item)), KEY("by", entered.who), KEY("entered_ms", entered.at_ms),
                  KEY("id", record.item.id));
     return true;
 }
@@ -55,14 +66,16 @@ enum err case_ask_timeline(struct engine *engine, struct client *client, const s
     const struct case_rows *rows = case_rows_of(engine);
     SCOPED struct buf document = {0};
     struct case_file file;
-    uint64_t counts[2] = {0}, bytes = 0;
+    uint64_t counts[2] = {0}, bytes = 0, persons = 0;
     enum err err = case_file_asked(engine, client, ((const struct ask_named *)frame->record)->name, &file);
     for (size_t i = rows->count; err == OK && i-- > 0;) {
         const struct case_row *row = &rows->entries[i].row;
         if (!rows->entries[i].encoded || row->body.size == 0 || memcmp(row->case_id, file.id, CASE_ID_BYTES) != 0) continue;
         const bool left_out = counts[0] == TIMELINE_MAX || bytes > TIMELINE_BYTES;
         buf_clear(&document);
-        if (!row_put(&document, engine, client, row, left_out)) continue;
+        const bool person = persons < PERSONS_MAX && person_put(&document, engine, client, row);
+        persons += person;
+        if (!person && !row_put(&document, engine, client, row, left_out)) continue;
         counts[left_out]++;
         if (left_out) continue;
         bytes += document.size;
