@@ -1,4 +1,4 @@
-// case_timeline: all that happened in a case, newest first: notes, files, corrections, hits, requests with their answers,
+// case_timeline: all that happened in a case, newest first: persons, notes, files, corrections, hits, requests with their answers,
 // publications, and the tasks of its groups. The case only keeps the ids of the last three, so each is shown as it stands today,
 // and one that has ended leaves a line.
 import { may, request, told } from "./act.js";
@@ -105,8 +105,9 @@ function record_event(record, page) {
 
 /** @param {CaseCorrection} row @param {Case} file */
 function correction_event(row, file) {
-  const link = el("a", { href: record_address({ case: file.name, id: row.id }) }, cut(title_of({ title: row.corrected }), 120));
-  return { at: row.entered, kind: "correction", content: el("p", {}, link, " · ", person(row.by)) };
+  const title = title_of({ title: row.added ?? row.corrected }),
+    link = el("a", { href: record_address({ case: file.name, id: row.id }) }, cut(title, 120));
+  return { at: row.entered, kind: row.added ? "person" : "correction", content: el("p", {}, link, " · ", person(row.by)) };
 }
 
 /** What has ended, and why. @param {CaseEnd} row */
@@ -262,7 +263,7 @@ export async function case_timeline(file, hits, page) {
     if ("tie" in each) events.push(...(await tie_events(each, file, requests, page)));
     else
       events.push(
-        "ended" in each ? end_event(each) : "corrected" in each ? correction_event(each, file) : record_event(each, page),
+        "ended" in each ? end_event(each) : "type" in each ? record_event(each, page) : correction_event(each, file),
       );
   }
   events.push({ at: file.opened, kind: "opened", content: el("p", {}, person(file.by)) });

@@ -189,7 +189,13 @@ function records_tab(file, adding, page) {
   const columns = [
     {
       head: t("case.ours"),
-      cell: (row) => [shares && el("label", { class: "ticking" }, box(row)), link(row), role_badges(row), status_badges(row)],
+      cell: (row) => [
+        shares && el("label", { class: "ticking" }, box(row)),
+        link(row),
+        role_badges(row),
+        status_badges(row),
+        row.particulars && [" ", el("small", {}, foreign(row.particulars))],
+      ],
     },
     { head: t("kind"), cell: record_kind, class: "tight" },
     { head: t("modified"), cell: (row) => when(row.changed), class: "tight" },

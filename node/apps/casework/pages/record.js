@@ -4,7 +4,7 @@ import { file_fields, file_line, has_content, recorded } from "./attached.js";
 import { grounded, hold_button, hold_marks } from "./case_terms.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
-import { status_badges } from "./object.js";
+import { shown, status_badges } from "./object.js";
 import { new_object } from "./sending.js";
 import { address, badge, card, el, facts, foreign, head, person, problem, put, section, style, sure, tlp, when } from "./show.js";
 import { offered } from "./statement.js";
@@ -105,29 +105,36 @@ function table_text(cells) {
   return Object.keys(cells).join(",") + "\n" + Object.values(cells).map(quoted).join(",") + "\n";
 }
 
-/** @param {Map<string, string[]>} known @param {string[]} roles */
-function person_form(known = new Map(), roles = []) {
-  const named = NAMES.some((name) => name !== "alias" && known.has(name)),
-    shown = [...new Set([...NAMES.filter((name) => known.has(name)), ...PERSON.slice(named ? 1 : 0), ...known.keys()])];
+/** @param {Values} known @param {string[]} more further fields */
+export function person_inputs(known, more = []) {
+  const named = NAMES.some((name) => name !== "alias" && name in known),
+    usual = [...NAMES.filter((name) => name in known), ...PERSON.slice(named ? 1 : 0)],
+    names = [...new Set([...usual, ...Object.keys(known), ...more])];
   const input = (/** @type {string} */ name) => {
-    const value = known.get(name)?.join("; ") ?? "",
+    const value = known[name] ?? "",
       born = name === "date_of_birth";
     const props = { name, value, autocomplete: "off", required: name === "full_name", placeholder: name === "phone" && "+43 …" };
     return field(
       field_name(name),
       { ...props, type: born && /^(\d+-\d+-\d+)?$/.test(value) && "date" },
-      born && t("person.born.note"),
+      born ? t("person.born.note") : name === "phone" && t("person.phone.note"),
     );
   };
+  return { names, inputs: names.map(input) };
+}
+
+/** @param {Map<string, string[]>} known @param {string[]} roles */
+function person_form(known = new Map(), roles = []) {
+  const { names, inputs } = person_inputs(Object.fromEntries([...known].map(([name, all]) => [name, all.join("; ")])));
   const boxes = ROLES.map((name) => check(t("person.role." + name), { name, checked: roles.includes(name) })),
     note = el("small", {}, t("person.roles.note"));
   // The empty columns go too: a name alone would not look like a table of persons.
   const text_of = (/** @type {Values} */ typed) => {
-    const cells = Object.fromEntries(shown.map((name) => [name === "value" ? "person_email" : name, typed[name]]));
+    const cells = Object.fromEntries(names.map((name) => [name === "value" ? "person_email" : name, typed[name]]));
     return { ...cells, text: table_text({ ...cells, role: ROLES.filter((name) => typed[name]).join(", ") }), personal: "yes" };
   };
   const protection = el("fieldset", { class: "recipients" }, el("legend", {}, t("person.roles")), el("div", {}, boxes), note);
-  return { fields: [shown.map(input), protection], text_of };
+  return { fields: [inputs, protection], text_of };
 }
 
 /** @param {CaseRecord} record @param {string} name @param {string} value */
@@ -258,6 +265,17 @@ function amending_buttons(record, object, known, page) {
   ];
 }
 
+// A correction in the case does not reach those who were sent the record.
+/** @param {CaseRecord} record @param {Stix} object @param {Page} page */
+async function sent_notice(record, object, page) {
+  const { correct, newest_of, person_values } = await import("./deeds.js"),
+    sent = await newest_of({ id: record.id, author: page.user.agency }, page),
+    right = person_values(object);
+  if (!sent || JSON.stringify(person_values(sent.object)) === JSON.stringify(right)) return null;
+  const mend = button(t("correct.send"), () => correct(shown(sent, page.user), page, right));
+  return el("p", { class: "notice" }, t("record.sent.differs"), " ", may("share") && mend);
+}
+
 /** The fields `name` and `record` name the case and the record. @param {Page} page */
 export async function record_page(page) {
   const { name, record: id } = page.fields;
@@ -285,6 +303,7 @@ export async function record_page(page) {
     ),
     card(
       hold_marks(name, page, record.id),
+      is_person && changes && (await sent_notice(record, object, page).catch(problem)),
       has_content(object) && el("p", {}, file_line({ object, tlp: record.tlp }, recorded(name, page.signal))),
       typeof object.description === "string" && markdown(object.description),
       facts([

@@ -13,7 +13,7 @@ import { photographs } from "./photograph.js";
 import { reach_of } from "./reach.js";
 import { particulars_of, role_badges } from "./record.js";
 import { new_object, one_sent, sending } from "./sending.js";
-import { address, badge, card, el, empty, facts, foreign, head, problem, put, section, tlp, when } from "./show.js";
+import { address, badge, card, el, empty, facts, foreign, head, plain, problem, put, section, tlp, when } from "./show.js";
 import { group_tasks, task_cards } from "./tasks.js";
 import { conditions, title_of } from "./terms.js";
 import { t, t_or } from "./words.js";
@@ -89,7 +89,12 @@ async function compose(page) {
     if (record) await (await import("./case_timeline.js")).file_shared(fields.case, answer);
     location.hash = address("alerts", { id: begun.id });
   };
-  const form = await sending({ content, files, checked, sent, signal, label: record?.tlp, text: t("alerts.send") });
+  // A changed record ends at those whom its new version leaves out.
+  const barred = (/** @type {Shared} */ { forecast = [] }) => {
+    const agencies = forecast.flatMap((each) => (each.recalled > 0 ? plain(each.agency, 80) : [])).join(", ");
+    return record && agencies ? t("alerts.record.lost", { agencies }) : "";
+  };
+  const form = await sending({ content, files, checked, barred, sent, signal, label: record?.tlp, text: t("alerts.send") });
   /** @param {string} title @param {Content} node */
   const column = (title, node) => el("div", { class: "column" }, section(title, node));
   put(
@@ -171,7 +176,9 @@ export async function show(page) {
   const { main, fields, signal } = page;
   if (("new" in fields || fields.about || fields.record) && may("share")) return compose(page);
   const waiting = (await matters(signal, { kind: "alert" })).rows;
-  const unseen = waiting.filter((matter) => matter.subject === "alert").flatMap((matter) => matter.subject_id || []);
+  const unseen = waiting
+    .filter((matter) => matter.subject === "alert" && matter.acts.includes("mark-seen"))
+    .flatMap((matter) => matter.subject_id || []);
   /** @param {string} id */
   const stored = async (id) => (await ask("search", { value: id }, signal)).objects.filter((each) => each.object.id === id);
   const cards = (/** @type {Stored[]} */ answers) =>

@@ -7,13 +7,14 @@ import { kept_correct, kept_share, misp_part } from "./kept.js";
 import { source_fold } from "./own_source.js";
 import { pages } from "./pages.js";
 import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
-import { address, el, foreign, plain, put, table } from "./show.js";
+import { address, el, foreign, plain, problem, put, table } from "./show.js";
 import { is_kept, text_address } from "./terms.js";
 import { evidence, hold, pass_on } from "./wholes.js";
 import { t, t_or } from "./words.js";
 
 const RECALL_BY_AUTHOR = 1; // enum recall_cause
 const SIGHTINGS = ["seen", "false_positive", "expired"]; // in the order of enum sighting_kind
+const PERSON_EXTENSION = "extension-definition--c41e6b92-8d37-4a55-b0f3-6e19a7d2c580";
 const ONE_VALUE = /^(\[[a-z0-9-]+:[A-Za-z0-9_.'-]+ = ')((?:[^'\\]|\\.)*)('\])$/;
 
 /** @param {string} text */
@@ -32,19 +33,43 @@ function go(page, place) {
 const reason_field = () =>
   field(t("act.reason"), { name: "reason", required: true, maxlength: 250, autofocus: true }, t("recall.reason.note"));
 
-/** Recalls this object alone. @param {Shown} object @param {Page} page */
+/** The newest version. @param {Pick<Shown, "id" | "author">} object @param {Page} page @returns {Promise<Stored | undefined>} */
+export const newest_of = async ({ id, author }, page) =>
+  (await ask("search", { value: id }, page.signal)).objects
+    .filter((each) => each.author === author && each.object.id === id)
+    .sort((a, b) => Date.parse(b.object.modified) - Date.parse(a.object.modified))[0];
+
+// The record that went with an alert ends with it, unless another of our alerts needs it. One that was sent apart is only offered.
+/** @param {Shown} alert @param {Page} page */
+async function record_box(alert, page) {
+  const { author } = alert,
+    id = (await newest_of(alert, page))?.object.about,
+    record = id?.startsWith("identity--") && (await newest_of({ id, author }, page));
+  if (!record) return null;
+  const { alerts } = await told("person status", { id, author }, page.signal),
+    { objects } = await told("publication show", { id: alert.id }, page.signal),
+    name = plain(record.title, 80);
+  return alerts.some((each) => each.tie === "id" && each.author === author && each.id !== alert.id)
+    ? el("p", { class: "notice" }, t("recall.record.stays", { name }))
+    : check(t("recall.record", { name }), { name: "record", value: id, checked: objects.some((each) => each.id === id) });
+}
+
+/** Recalls this object alone, or an alert with its record. @param {Shown} object @param {Page} page */
 export async function recall(object, page) {
+  const alert = object.type === "x-comity-alert";
   const fields = [
     el("p", {}, el("strong", {}, foreign(object.title, 160))),
     el("p", {}, t("recall.note")),
     is_kept(object) && el("p", {}, t(object.type === "x-misp-event" ? "kept.recall.event" : "kept.recall")),
     CONTAINERS.includes(object.type) && object.type !== "x-misp-event" && el("p", { class: "problem" }, t("recall.parts")),
     reach_picture(t("reach"), holders(await reach_told(object, page))),
+    alert && (await record_box(object, page).catch(problem)),
     reason_field(),
   ];
   /** @param {Values} values */
-  const submit = (values) => request("recall", { cause: RECALL_BY_AUTHOR, reason: values.reason, ids: [object.id] });
-  if (await dialog(t("recall.title"), fields, t("deed.recall"), submit, { kind: "danger" }))
+  const submit = ({ reason, record }) =>
+    request("recall", { cause: RECALL_BY_AUTHOR, reason, ids: [object.id, record].filter(Boolean) });
+  if (await dialog(t(alert ? "alerts.end" : "recall.title"), fields, t("deed.recall"), submit, { kind: "danger" }))
     await go(page, address("sent", { id: object.id }));
 }
 
@@ -70,6 +95,7 @@ function corrected(before, values) {
   const parts = ONE_VALUE.exec(before.pattern ?? ""),
     after = { ...before };
   for (const name of ["name", "description", "confidence"]) {
+    if (!(name in values)) continue;
     if (values[name] === "") delete after[name];
     else after[name] = name === "confidence" ? Number(values[name]) : values[name].replaceAll("\r\n", "\n");
   }
@@ -78,6 +104,14 @@ function corrected(before, values) {
   return { ...after, pattern: parts[1] + values.value.trim().replace(/['\\]/g, "\\$&") + parts[3] };
 }
 
+/** The fields of a person from a table, a case or MISP; none for another object. @param {Stix} object @returns {Values} */
+export const person_values = (object) =>
+  Object.fromEntries(
+    Object.entries(object.extensions?.[PERSON_EXTENSION] ?? {}).flatMap(([key, all]) =>
+      Array.isArray(all) ? [[key, all.join("; ")]] : [],
+    ),
+  );
+
 // What the dialog's fields hold for a version.
 /** @param {Stix} object @returns {Values} */
 const editable = (object) => ({
@@ -85,6 +119,7 @@ const editable = (object) => ({
   name: object.name ?? "",
   description: object.description ?? "",
   confidence: String(object.confidence ?? ""),
+  ...person_values(object),
 });
 
 /** @param {Stix} before @param {Stix} now */
@@ -103,22 +138,21 @@ function difference(before, now) {
   return table(t("correct.difference"), columns, names);
 }
 
-/** @param {Shown} object @param {Page} page */
-export async function correct(object, page) {
-  const current = async () =>
-    (await ask("search", { value: object.id }, page.signal)).objects
-      .filter((each) => each.author === object.author)
-      .map((each) => each.object)
-      .sort((a, b) => Date.parse(b.modified) - Date.parse(a.modified))[0];
-  let [before, reach] = await Promise.all([current(), reach_told(object, page)]);
-  if (!before?.modified) throw new Error(t("correct.no.versions"));
+/** @param {Shown} object @param {Page} page @param {Values} [right] a person's fields, as the case has them */
+export async function correct(object, page, right) {
+  const current = async () => (await newest_of(object, page))?.object,
+    [first, reach] = await Promise.all([current(), reach_told(object, page)]);
+  if (!first?.modified) throw new Error(t("correct.no.versions"));
+  let before = first;
   if (misp_part(before)) return kept_correct(object, before, page);
   const { value, name, description, confidence } = editable(before),
     to = holders(reach).map((row) => row.agency),
-    changes = el("div", { class: "changes" });
+    changes = el("div", { class: "changes" }),
+    sent = person_values(before),
+    person = Object.keys(sent).length > 0 ? (await import("./record.js")).person_inputs(right ?? sent, Object.keys(sent)) : null;
   const fields = [
     value ? field(t("correct.value"), { name: "value", value, required: true, class: "value" }) : null,
-    field(t("name"), { name: "name", value: name }),
+    person?.inputs ?? field(t("name"), { name: "name", value: name }),
     area(t("correct.description"), { name: "description", value: description }),
     field(t("correct.confidence"), { name: "confidence", type: "number", min: 0, max: 100, value: confidence }),
     field(t("act.reason"), { name: "reason", required: true, maxlength: 250 }, t("recall.reason.note")),
@@ -143,6 +177,9 @@ export async function correct(object, page) {
       id: object.id,
       reason: values.reason,
       text: JSON.stringify(corrected(before, values)),
+      changes: person?.names
+        .filter((key) => values[key] !== (person_values(before)[key] ?? ""))
+        .map((key) => `${key}=${values[key].trim() && JSON.stringify(values[key].split(";"))}`),
       own_source: values.own_source,
       version_ms: Date.parse(before.modified),
     }).catch(async (error) => {

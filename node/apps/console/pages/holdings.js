@@ -1,4 +1,5 @@
 // holdings: what Look up finds on the subject of a partner's request. The officer sees it before answering "No record".
+import { may } from "./act.js";
 import { ask } from "./ask.js";
 import { button, check, dialog } from "./forms.js";
 import { case_link, gap_notes, known, limits, party, record_name, request_link } from "./known.js";
@@ -21,6 +22,12 @@ const object_line = (each) => [
   el("a", { href: address("dossier", { id: each.object.id }) }, cut(title_of(each), 100)),
   el("small", {}, " ", foreign(each.author, 60)),
 ];
+
+/** @param {Inquiry} row @param {KnownCase | KnownRecord} record */
+function answer_link(row, { id, case: name }) {
+  const link = id && el("a", { href: address("share", { answer: row.id, case: name, records: id }) }, t("requests.answer.record"));
+  return link && !id.startsWith("file--") && ["share", "cases", "requests"].every(may) && [" · ", link];
+}
 
 // The index does not know a name without a date of birth, or one inside a text.
 /** @param {string} words @param {AbortSignal} signal */
@@ -52,7 +59,7 @@ async function held_lines(row, thorough, signal) {
   if (is_name && thorough) objects.push(...(await mentions(about, signal)));
   const matched = rows.flatMap((each) => each.matched).filter((each) => !objects.some(({ object }) => object.id === each.id));
   const lines = [
-    ...found.cases.map((each) => [t("known.case"), " ", case_link(each), ": ", record_name(each)]),
+    ...found.cases.map((each) => [t("known.case"), " ", case_link(each), ": ", record_name(each), answer_link(row, each)]),
     ...rows.filter((each) => each.found > 0).map(value_line),
     ...matched.map((each) => [t("known.partly"), " ", match_link(each)]),
     ...objects.map(object_line),

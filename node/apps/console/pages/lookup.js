@@ -8,7 +8,7 @@ import { known as own_search, known_sections } from "./known.js";
 import { status_badges } from "./object.js";
 import { address, badge, el, empty, head, put, sure } from "./show.js";
 import { slots } from "./slots.js";
-import { cut, joined, kind_label, link_to, long_table, patiently, sources, verdict_badge } from "./terms.js";
+import { cut, joined, kind_label, link_to, long_table, patiently, sources, title_of, verdict_badge } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
 const PIECE = 500; // values in one request
@@ -152,7 +152,7 @@ export const strongest = (row) => [...(row.found > 0 ? [row] : []), ...row.match
 export const match_link = (each) => [
   each.record
     ? el("a", { href: address("dossier", { id: each.id }) }, cut(each.value, 80))
-    : el("a", { href: address("search", { value: each.value }), class: "value" }, cut(each.value, 80)),
+    : el("a", { href: address("search", { value: each.value }), class: "value" }, cut(title_of({ title: each.value }), 80)),
   each.doubt !== "none" && [" (", t_or("doubt." + each.doubt, each.doubt), ")"],
 ];
 

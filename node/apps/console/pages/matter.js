@@ -17,7 +17,8 @@ const LONG = 160; // characters from which a cause is a paragraph, and no headin
 /** @param {Waiting} each @param {Page} page */
 export function matter(each, page) {
   const buttons = el("div", { class: "buttons" }, each.link ?? slots.matter?.(/** @type {Matter} */ (each), page)),
-    seen = each.acknowledged_by;
+    seen = each.acknowledged_by,
+    immediate = each.kind === "request" && each.values?.at(-1) === "immediate";
   const notes = [
     t_or("matter." + each.kind, each.kind),
     each.deadline ? el("strong", {}, sentence("due", { when: deadline(each.deadline) })) : each.since && when(each.since),
@@ -40,7 +41,7 @@ export function matter(each, page) {
       "p",
       { class: "quiet" },
       each.tlp.startsWith("TLP:") && each.tlp !== "TLP:NONE" && [tlp(each.tlp), " "],
-      each.urgent && !seen && [badge(t("matter.urgent"), "bad"), " "],
+      each.urgent && !seen && [badge(t(immediate ? "request.pressing.immediate" : "matter.urgent"), "bad"), " "],
       joined(notes, " · "),
     ),
     buttons,

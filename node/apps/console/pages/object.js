@@ -34,9 +34,12 @@ export function person_of({ object, particulars = [] }) {
   return { names: [...new Set(names.map((each) => each.value))], births: births.map(date) };
 }
 
+/** The node lists the surest alert first. @param {InForce[]} alerts */
+const first_of_kinds = (alerts) => alerts.filter((each) => each === alerts.find(({ kind }) => kind === each.kind));
+
 /** What is in force about a person, such as "Wanted person". @param {{alerts?: InForce[]}} answer */
 export const status_badges = ({ alerts = [] }) =>
-  alerts.map((each) => [
+  first_of_kinds(alerts).map((each) => [
     " ",
     badge(
       [each.possibly && t("person.possibly") + " ", t_or("alert.kind." + each.kind, t("type.x-comity-alert"))],

@@ -10,7 +10,7 @@ import { moment_field } from "./moment.js";
 import { object_link } from "./object.js";
 import { source_fold } from "./own_source.js";
 import { permissions } from "./permissions.js";
-import { new_object, one_sent } from "./sending.js";
+import { new_object, one_sent, without_id } from "./sending.js";
 import {
   address,
   badge,
@@ -276,11 +276,14 @@ function request_buttons(row, page) {
 
 // --- a conversation ---
 
-/** "IBAN NL91…" for "iban:NL91…". @param {string} title */
-const subject = (title) => foreign(title_of({ title }), 120);
+/** "IBAN NL91…" for "iban:NL91…", and an object's type for its id. @param {string} title */
+const subject = (title) => foreign(title_of({ title: without_id(title) }), 120);
 
-/** @param {string} value */
-const found = (value) => el("a", { class: "value", href: address("search", { value }) }, subject(value));
+/** @param {string} value @param {Page} page */
+const found = (value, page) =>
+  without_id(value) === value
+    ? el("a", { class: "value", href: address("search", { value }) }, subject(value))
+    : object_link(value, page.fields.id, page.signal);
 
 /** @param {string} id @param {string} author @param {Inquiry} row @param {number} at @param {Page} page */
 function file_part(id, author, row, at, page) {
@@ -356,7 +359,9 @@ export function state_badge(row) {
   if (row.dropped) return badge(t("requests.dropped"), "bad");
   const state = row.state === "acknowledged" && row.seen ? "seen" : row.state;
   const tone = row.overdue || state === "refused" ? "bad" : state === "answered" ? "good" : is_open(row) ? "info" : "";
-  return badge(row.overdue ? t("requests.overdue") : t_or("request.state." + state, state), tone);
+  // The partner's node confirms by itself, also a request that none of its users may see.
+  const key = state === "acknowledged" && !of_us(row) ? "incident.receipt.received" : "request.state." + state;
+  return badge(row.overdue ? t("requests.overdue") : t_or(key, state), tone);
 }
 
 /** @param {Inquiry} row @param {Page} page */
@@ -394,7 +399,7 @@ function conversation(row, page) {
     el(
       "div",
       { class: "about" },
-      el("h3", {}, el("a", { href: address("requests", { id: row.id }) }, kind), row.about ? [": ", found(row.about)] : null),
+      el("h3", {}, el("a", { href: address("requests", { id: row.id }) }, kind), row.about ? [": ", found(row.about, page)] : null),
       tlp(row.tlp ?? "TLP:AMBER"),
       row.urgency !== "normal" && is_open(row) ? badge(t_or("request.pressing." + row.urgency, row.urgency), "warn") : null,
       state_badge(row),

@@ -86,6 +86,7 @@ function questions() {
  * @property {() => Values | null} content the fields of api/share that say what is sent; null: nothing yet
  * @property {(answer: Shared | null, signal: AbortSignal) => unknown} [checked] is shown each dry run (null: none); true: check
  * again
+ * @property {(answer: Shared) => string} [barred] why it must not be sent although the node would take it, if so
  * @property {ReturnType<typeof import("./attached.js").file_fields>} [files] that go with it
  * @property {(answer: Shared, fields: Fields) => unknown} sent
  * @property {AbortSignal} signal
@@ -169,9 +170,10 @@ export async function sending(plan) {
         strangers.map((each) => el("p", { class: "quiet" }, foreign(each.name))),
       );
     drawn = facts;
-    patch(status, outcome(answer, fields, rows));
+    const barred = answer && plan.barred?.(answer);
+    patch(status, barred ? el("p", { class: "problem" }, barred) : outcome(answer, fields, rows));
     asked.show(answer);
-    approved = fields?.to && acts(sure(answer)) ? fields : null;
+    approved = !barred && fields?.to && acts(sure(answer)) ? fields : null;
     send.disabled = !approved;
   }
 
@@ -222,11 +224,10 @@ export async function sending(plan) {
 /** @param {Shared} answer */
 const acts = (answer) => !answer.torn && answer.accepted + answer.known + answer.withdrawn > 0;
 
-// What an agency has already, and would lose.
 /** An object without a value is named by its id. @param {string} name */
-const without_id = (name) => name.replace(/^([a-z0-9-]+)--[0-9a-f-]{36}$/, (_, type) => type_name(type));
+export const without_id = (name) => name.replace(/^([a-z0-9-]+)--[0-9a-f-]{36}$/, (_, type) => type_name(type));
 
-/** @param {Api["Forecast"]} each */
+/** What an agency has already, and would lose. @param {Api["Forecast"]} each */
 const losses = (each) =>
   /** @type {const} */ (["replaced", "recalled"])
     .filter((fate) => each[fate] > 0)

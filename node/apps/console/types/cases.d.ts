@@ -28,6 +28,7 @@ interface RecordRow {
   title: string;
   tlp: string;
   roles: string[];
+  particulars?: string;
   alerts?: InForce[];
   changed: string;
 }
@@ -47,8 +48,10 @@ interface RecordChange extends Partial<Pick<CaseRecord, "title" | "text" | "role
   by: string;
   confirmed_by: string;
 }
+/** A record was corrected, or a person added. */
 interface CaseCorrection {
-  corrected: string;
+  corrected?: string;
+  added?: string;
   id: string;
   by: string;
   entered: string;
@@ -117,6 +120,7 @@ interface HitQuestion {
   case: string;
   asked: string;
   waiting: boolean;
+  outdated?: boolean;
   values: { value: string; file?: string; hit_at: number[] }[];
   partners: HitPartner[];
   hits: Hit[];

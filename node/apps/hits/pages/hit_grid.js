@@ -75,6 +75,7 @@ export function hit_grid(question, follow) {
   const count = rows.filter((row) => rank(row.cells) === 0).length,
     open = rows.filter((row) => row.cells.some((cell) => cell.result === "not-compared")).length;
   return [
+    question.outdated && el("p", { class: "notice" }, t("hits.outdated")),
     el(
       "p",
       { role: "status" },

@@ -7,6 +7,7 @@ import sys
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../e2e"))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
+from console.caseworkers import GROUNDS, RECORDS, prepare, put, submit, tab  # noqa: E402
 from lib import ROOT, check, check_equal, main, must, story  # noqa: E402
 
 
@@ -220,6 +221,120 @@ hit_no_hit: {kinds: [domain]}
         page.sees("member")
         page.judge("partners")
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
+    finally:
+        page.close()
+
+
+def record_correct(page, record, label, value):
+    page.driver.get(record)
+    page.click("Correct", "main")
+    put(page, label, value)
+    submit(page, "Save")
+
+
+def alert_send(page):
+    """Returns the address of the alert's page."""
+    must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 20, "it may be sent", page.text)
+    page.click("Send the alert", ".sending")
+    page.sees("End the alert")
+    return page.driver.current_url
+
+
+def alert_begin(page, record, partner):
+    page.driver.get(record)
+    page.click("Send an alert", "main")
+    page.fill("Text", "Armed")
+    page.click(partner.name, ".recipients")
+
+
+def alerts_end(page, first, second, partners):
+    for address, words in ((first, "another of our alerts needs it"), (second, "Recall the record of Viktor Mustermann")):
+        check(all(each.finds("P1234567") for each in partners), "the record stays while an alert needs it")
+        page.driver.get(address)
+        page.click("End the alert", "main")
+        page.sees(words)
+        if address == second:
+            page.judge("alert-end")
+        page.fill("Reason", "arrested")
+        submit(page, "Recall")
+    must(lambda: not any(each.finds("P1234567") for each in partners), 20, "the record ends with the last alert")
+
+
+@story
+def wanted(place):
+    """A wanted person's date of birth is wrong. The officer corrects it everywhere, alerts a second partner, and ends both."""
+    north, south, west = nodes = place.mesh("north.example", "south.example", "west.example", start=False)
+    for node in nodes:
+        prepare(node, RECORDS + "agencies: {%s}\n" % ", ".join(
+            "%s: {police: yes, hit_no_hit: yes}" % each.name for each in nodes if each is not node))
+    place.start(*nodes)
+    terms = b"""agreement: Police
+parties: [self, south.example, west.example]
+clauses: [{from: any, to: any, label_max: TLP:RED}]
+hit_no_hit: {kinds: [person]}
+"""
+    agreement = north("agreement", "propose", place.path("agreement.yaml", terms), "--json").value["id"]
+    for node in (south, west):
+        must(lambda each=node: each("agreement", "sign", agreement).code == 0 and web.listens(north), 20, "all sign")
+    for node, born in ((north, b"1984-12-03"), (south, b"1984-03-12")):
+        node("case", "open", "K-14", "--tlp", "amber", *GROUNDS)
+        node("case", "add", "K-14", place.path("person.csv", b"name,date_of_birth\nViktor Mustermann,%s\n" % born), "--personal")
+    must(lambda: south("hit", "offer", "K-14", "--to", north.name).code == 0, 20, "the partner lists its case")
+    must(lambda: north("hit", "ask", "K-14", "--to", south.name).code == 0, 30, "name and year hit", north.log_tail)
+    question = north("hit", "found", "--json").value["hits"][0]["question"]
+    page = Browser()
+    try:
+        page.enter(north, "olga", "officer", "--may", "act,records,cases,amend")
+        page.open(north, "#cases?name=K-14&tab=timeline")
+        page.sees("Person added")
+        tab(page, "Records")
+        page.sees("1984-12-03")
+        page.judge("case-particulars")
+        page.click("Viktor Mustermann", "main")
+        page.sees("Send an alert")
+        record = page.driver.current_url
+        alert_begin(page, record, south)
+        first = alert_send(page)
+        record_correct(page, record, "Date of birth", "1984-03-12")
+        page.sees("Partners have another version")
+        page.judge("record-differs")
+        page.click("Send the correction", "main")
+        page.fill("Reason", "day and month were swapped")
+        page.judge("person-correct")
+        submit(page, "Send the correction")
+        must(lambda: "1984-03-12" in str(south.feed("--type", "identity")), 20, "the partner has the right date")
+        page.open(north, "#hits?id=" + question)
+        page.sees("its answers went with it")
+        alert_begin(page, record, west)
+        must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 20, "the corrected record may go", page.text)
+        page.sees("2 objects will be sent")
+        page.click("Discard")
+        record_correct(page, record, "Passport", "P1234567")
+        alert_begin(page, record, west)
+        page.sees("Choose them too: south.example")
+        check_equal(page.all(".sending button.main:enabled"), [], "the first partner must not lose the record")
+        page.judge("alert-barred")
+        page.click(south.name, ".recipients")
+        second = alert_send(page)
+        must(lambda: all("WANTED" in each("search", "P1234567").text for each in (south, west)), 20, "both find him")
+        alerts_end(page, first, second, (south, west))
+
+        south("alert", "send", "--kind", "wanted", "--about", "Timo Muster 1990-01-02", "--text", "Armed", "--tlp", "amber",
+              "--to", north.name, *GROUNDS)
+        west("request", "send", "--to", north.name, "--kind", "record-check", "--about", "Viktor Mustermann 1984-03-12",
+             "--urgency", "immediate", "--tlp", "amber", *GROUNDS)
+        must(lambda: north("request", "list", "--json").value["requests"], 20, "a request arrives")
+        page.go("Inbox")
+        page.sees("has seen: Wanted person", "Timo Muster, 1990-01-02: Armed", "immediate")
+        page.go("Requests")
+        page.sees("Answer with this record")
+        page.judge("request-record")
+        page.click("Answer with this record")
+        page.click("Some of this was recalled")
+        must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 20, "it may be sent", page.text)
+        page.all(".sending button.main")[0].click()
+        must(lambda: west.finds("P1234567") and "answered" in west("request", "list").text, 20, "the record answers", page.text)
+        check_equal([each for each in page.wrong() if each["source"] != "network"], [], "no script has failed")
     finally:
         page.close()
 
