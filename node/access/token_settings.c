@@ -4,7 +4,7 @@
 #include <strings.h>
 
 #define LOOKUP_RATE  5000
-#define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
+#define NO_SIGHTINGS "# This token reports no sightings: that needs one from `comity token add --sightings`.\n"
 #define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or reload all regularly.\n"
 #define MISP_FEED(path)                                                                                                            \
     "# Sync Actions, Feeds, Add Feed:\n"                                                                                           \
