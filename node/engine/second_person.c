@@ -108,11 +108,14 @@ static void shown_free(struct act_shown *shown) {
     buf_free(&shown->goes.values);
 }
 
+static bool of_account(const struct waiting_act *act) { return strncmp(act->name, "user ", strlen("user ")) == 0; }
+
 /* An act that cannot be confirmed can still be read and refused. */
 static enum err act_answer(struct engine *engine, struct client *client, const struct frame *frame, const struct waiting_act *act) {
     struct act_shown shown;
     struct buf document = {0};
-    const bool stale = act_show(engine, client, act, &shown) != OK;
+    const bool stale =
+        act_show(engine, client, act, &shown) != OK || (of_account(act) && other_person_check(engine, client, act) != OK);
     document_map(&document, KEY("about", shown.about), KEY("at_ms", act->at_ms), KEY("by", act->by),
                  KEY_IF(shown.goes.count > 0, KEY("goes", &shown.goes)), KEY("name", act->name), KEY("reason", shown.reason),
                  KEY_IF(stale, KEY("stale", stale)), KEY("text", bytes_of_buf(&shown.text)), KEY("value", shown.value));
@@ -203,13 +206,19 @@ static bool matter_tell(void *context, const struct stored_row *row) {
     if (!request || waiting_act_over(&act, visitor->now_ms)) return true;
     struct matter matter = {.source = request->approval->seen(telling->engine, &act)};
     (void)!act_show(telling->engine, NULL, &act, &shown);
-    shown_free(&shown);
     matter.since_ms = act.at_ms;
     matter.deadline_ms = act.at_ms + WAITING_ACT_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", row->text);
     matter_cause(&matter, "act.waits", "%s asks for \"%s%s%s\", which needs a second person", act.by, act.name,
                  shown.about[0] ? " " : "", shown.about);
-    matter_command(&matter, "comity matter confirm %s", matter.id);
+    /* The login that set up the asker's account cannot confirm, but any login can give rights itself. */
+    const size_t size = sizeof "comity user change  --may " + strlen(shown.about) + shown.text.size;
+    if (of_account(&act) && shown.text.size > 0 && size <= sizeof matter.command)
+        matter_command(&matter, "comity user change %s --may %.*s", shown.about, (int)shown.text.size,
+                       (const char *)shown.text.data);
+    else
+        matter_command(&matter, "comity matter confirm %s", matter.id);
+    shown_free(&shown);
     matter_subject(&matter, ABOUT_ACT, bytes_of_text(matter.id), CAN(CONFIRM) | CAN(REFUSE));
     visitor->visit(visitor->context, &matter);
     return true;

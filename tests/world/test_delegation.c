@@ -1,6 +1,7 @@
 /* Users, tokens and groups from the console: nobody grants, changes or removes more than they have. */
 #include "node/engine/base/policy/accounts.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/formats/json/document.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"
@@ -82,8 +83,8 @@ static void test_users(void **state) {
 
 static enum err confirms(struct world *world, struct asker *second) {
     char id[64];
-    const char *at = strstr(world_must(world, A, "matter list"), "comity matter confirm ");
-    assert_true(at && sscanf(at, "comity matter confirm %63s", id) == 1);
+    const char *at = strstr(world_must(world, A, "matter list"), "signature-act-");
+    assert_true(at && sscanf(at, "%30s", id) == 1);
     return asker_do(second, "matter confirm", NAMED("%s"), id);
 }
 
@@ -124,15 +125,69 @@ static void test_accounts_with_more_rights(void **state) {
     assert_int_equal(confirms(world, &lead), OK);
     assert_int_equal(user_at(world, "ines")->rights, RIGHT_RECORDS | RIGHT_CASES);
 
-    /* A later account of that name is somebody else's. */
+    /* The account is removed at another node. A later one of that name is somebody else's. */
     assert_int_equal(asker_do(&otto, "user link", NAMED("ines")), ERR_UNCONFIRMED);
-    assert_int_equal(asker_do(&otto, "user remove", NAMED("ines")), OK);
+    users_remove(accounts_users(world->nodes[A].engine), bytes_of_text("ines"));
     world_run(world, SECOND);
     world_must(world, A, "user add ines --role officer --may privacy");
     assert_int_equal(confirms(world, &clerk), ERR_NOT_FOUND);
     asker_close(&otto);
     asker_close(&clerk);
     asker_close(&lead);
+    world_close(world);
+}
+
+/* One login has set up everybody, so nobody is a second person to Olga. The matter's command gives the rights, and closes it. */
+static void test_rights_that_wait(void **) {
+    struct asker olga, vera;
+    struct world *world = world_open(1, 1);
+    char id[32], body[64], command[200];
+    world_must(world, A, "user add olga --job node");
+    world_must(world, A, "user add vera --job supervision,analysis");
+    asker_of_user(&olga, world, A, "olga");
+    asker_of_user(&vera, world, A, "vera");
+    assert_int_equal(asker_do(&olga, "user add", USER("bert", "analyst", "TLP:GREEN", "all", "decide")), OK);
+    assert_int_equal(asker_do(&olga, "user change", USER("bert", "", "", "", "decide,tags")), ERR_UNCONFIRMED);
+    const char *said = world_must(world, A, "matter list");
+    assert_int_equal(sscanf(strstr(said, "signature-act-"), "%30s", id), 1);
+    assert_non_null(strstr(said, "comity user change"));
+    assert_int_equal(sscanf(strstr(said, "comity user change"), "comity %199[^\n]", command), 1);
+    snprintf(body, sizeof body, NAMED("%s"), id);
+    assert_true(document_flag(asker_document(&vera, "matter act", body), "stale"));
+    assert_int_equal(confirms(world, &vera), ERR_DENIED);
+    world_must(world, A, "%s", command);
+    assert_int_equal(user_at(world, "bert")->rights, RIGHT_DECIDE | RIGHT_TAGS);
+    assert_int_equal(user_at(world, "bert")->label_max, TLP_GREEN);
+    assert_null(strstr(world_must(world, A, "matter list"), "signature-act-"));
+
+    assert_int_equal(asker_do(&olga, "user change", USER("bert", "", "", "", "records")), ERR_UNCONFIRMED);
+    assert_int_equal(asker_do(&olga, "user link", NAMED("bert")), ERR_UNCONFIRMED);
+    assert_int_equal(asker_do(&olga, "user link", NAMED("vera")), ERR_UNCONFIRMED);
+    assert_int_equal(asker_do(&olga, "user remove", NAMED("bert")), OK);
+    said = world_must(world, A, "matter list");
+    assert_true(!strstr(said, "bert") && strstr(said, "user link vera"));
+    asker_close(&olga);
+    asker_close(&vera);
+    world_close(world);
+}
+
+/* Olga cannot sign, so she cannot take an agreement out of Vera's inbox. */
+static void test_agreement_waits_for_signers(void **) {
+    static const char treaty[] = "agreement: Treaty\nparties: [self, a]\nclauses: [{from: any, to: any, label_max: TLP:GREEN}]\n";
+    struct asker olga, vera;
+    struct world *world = world_open(2, 1);
+    char id[32];
+    world_must(world, A, "user add olga --job node");
+    world_must(world, A, "user add vera --job supervision,analysis");
+    asker_of_user(&olga, world, A, "olga");
+    asker_of_user(&vera, world, A, "vera");
+    world_must(world, B, "agreement propose %s", world_file(world, "treaty.yaml", treaty));
+    world_run(world, 5 * SECOND);
+    assert_int_equal(sscanf(strstr(world_must(world, A, "matter list"), "signature-"), "%18s", id), 1);
+    assert_int_equal(asker_do(&olga, "matter acknowledge", NAMED("%s"), id), ERR_DENIED);
+    assert_int_equal(asker_do(&vera, "matter acknowledge", NAMED("%s"), id), OK);
+    asker_close(&olga);
+    asker_close(&vera);
     world_close(world);
 }
 
@@ -277,6 +332,8 @@ static void test_changed_token(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_users),
                                        world_test(test_accounts_with_more_rights),
+                                       world_test(test_rights_that_wait),
+                                       world_test(test_agreement_waits_for_signers),
                                        world_test(test_tokens),
                                        world_test(test_tokens_widen_nothing),
                                        world_test(test_a_reader_does_not_act),

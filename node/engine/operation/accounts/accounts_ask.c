@@ -8,7 +8,9 @@
 #include "node/engine/base/policy/giving.h"
 #include "node/engine/base/policy/groups.h"
 #include "node/engine/base/runtime/acting.h"
+#include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
+#include "node/engine/base/runtime/waiting_act.h"
 #include "node/engine/sharing/siblings/shared_access.h"
 #include "node/engine/sharing/exchange/reply.h"
 #include "node/engine/base/runtime/request_answers.h"
@@ -73,6 +75,29 @@ static enum err save(struct engine *engine, struct client *client) {
     if (err == OK) origins_asked_by(engine, ACCESS_USERS, client);
     if (err == OK) origins_asked_by(engine, ACCESS_RIGHTS, client);
     return err == OK ? OK : server_refuse_as(client, err, "users.unwritable", WITH(file, DIR_USERS), WITH(why, err_text(err)));
+}
+
+struct overtaken {
+    struct store_batch *batch;
+    const char *user, *requests;
+};
+
+static bool act_drop(void *context, const struct stored_row *row) {
+    const struct overtaken *overtaken = context;
+    struct waiting_act act;
+    if (waiting_act_read(&act, row->value) && strcmp(act.about, overtaken->user) == 0 &&
+        strncmp(act.name, overtaken->requests, strlen(overtaken->requests)) == 0)
+        rows_drop(overtaken->batch, row->key);
+    return true;
+}
+
+/* Drops the acts on this account that wait for a second person, if the name of their request begins with `requests`. */
+static void waiting_acts_drop(struct engine *engine, const char *user, const char *requests) {
+    struct overtaken overtaken = {store_batch_new(engine->store), user, requests};
+    const enum err err = rows_each(engine->store, ROW_RANGE(ROW_PENDING_ACT), act_drop, &overtaken);
+    if (err != OK) log_debug("actions that wait for a second person cannot be read: %s", err_text(err));
+    store_commit(engine->store, overtaken.batch, 0);
+    store_wait(engine->store);
 }
 
 /* --- users --- */
@@ -238,6 +263,7 @@ enum err accounts_ask_change(struct engine *engine, struct client *client, const
     const struct user before = *user;
     err = facts_read(engine, client, ask, user);
     if (err == OK) err = save(engine, client);
+    if (err == OK && user->rights != before.rights) waiting_acts_drop(engine, before.name, "user change");
     if (err == OK) return server_counts(client, frame->tag, NULL, 0);
     *user = before;
     return err;
@@ -255,6 +281,7 @@ enum err accounts_ask_remove(struct engine *engine, struct client *client, const
         if (users_add(accounts_users(engine), &before) != OK) engine_fail(engine, "out of memory for users");
         return err;
     }
+    waiting_acts_drop(engine, before.name, "user ");
     uint64_t ended = accounts_sessions_end(engine, before.name, 0);
     return server_counts(client, frame->tag, &ended, 1);
 }

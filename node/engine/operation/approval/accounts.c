@@ -54,9 +54,10 @@ enum err when_rights_beyond(struct engine *engine, struct client *client, const 
 enum err shows_rights(struct engine *engine, struct client *client, const struct waiting_act *act, struct act_shown *out) {
     struct ask_user asked;
     unsigned rights;
-    if (!client || !ask_user_read(&asked, act->body) || !user_rights_parse(&rights, asked.rights)) return OK;
-    buf_put(&out->text, asked.rights);
+    if (!ask_user_read(&asked, act->body) || !user_rights_parse(&rights, asked.rights)) return OK;
     const struct user *user = user_meant(engine, act, asked.name);
+    if (user) user_rights_text(&out->text, rights);
+    if (!client) return OK;
     if (!user) return server_refuse_as(client, ERR_NOT_FOUND, "user.unknown", WITH(name, asked.name));
     const char *beyond = rights_beyond(engine, &client->principal, *user, rights);
     return beyond ? server_refuse_as(client, ERR_DENIED, "user.would-exceed", WITH(beyond, beyond)) : OK;

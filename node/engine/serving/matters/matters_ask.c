@@ -36,8 +36,15 @@ static void text_read(struct engine *engine, const struct client *client, struct
     secret_wipe(room, text.size);
 }
 
-static struct schema_list acts_list(struct buf *out, const struct matter_row *row) {
-    const bool acknowledges = row->matter.subject != ABOUT_ACT && row->acknowledged.at_ms == 0;
+/* An acknowledgement takes a matter out of everybody's inbox, so a user who cannot sign leaves an agreement to those who can. */
+static bool left_to_signers(const struct principal *principal, const struct matter *matter) {
+    return (principal->role & BY_USERS) && !(principal->rights & RIGHT_SIGN) && matter->cause_id &&
+           strcmp(matter->cause_id, "agreement.to-sign") == 0;
+}
+
+static struct schema_list acts_list(struct buf *out, const struct principal *principal, const struct matter_row *row) {
+    const bool acknowledges =
+        row->matter.subject != ABOUT_ACT && row->acknowledged.at_ms == 0 && !left_to_signers(principal, &row->matter);
     const unsigned acts = row->matter.acts | (acknowledges ? CAN(ACKNOWLEDGE) : 0);
     for (enum matter_act act = 0; act < MATTER_ACT_END; act++)
         if (acts >> act & 1) pack_write_str(out, bytes_of_text(matter_act_name(act)));
@@ -56,7 +63,8 @@ static void row_put(struct engine *engine, const struct client *client, struct b
     for (size_t at = 0; valued && at < matter->values_size; at += strlen(matter->values + at) + 1)
         pack_write_str(&values, bytes_of_text(matter->values + at));
     document_map(out, KEY("acknowledged_by", row->acknowledged.by), KEY("acknowledged_ms", row->acknowledged.at_ms),
-                 KEY_IF(!valued, KEY("acknowledging_closes", matter->once)), KEY_IF(valued, KEY("acts", acts_list(&acts, row))),
+                 KEY_IF(!valued, KEY("acknowledging_closes", matter->once)),
+                 KEY_IF(valued, KEY("acts", acts_list(&acts, &client->principal, row))),
                  KEY("agency", about ? engine_agency_name(engine, matter->agency_id) : ""), KEY("cause", matter->cause),
                  KEY_IF(valued, KEY("cause_id", matter->cause_id ? matter->cause_id : "")), KEY("command", matter->command),
                  KEY("deadline_ms", matter->deadline_ms), KEY("due", row->due), KEY("id", matter->id),
@@ -212,6 +220,12 @@ enum err matters_ask_acknowledge(struct engine *engine, struct client *client, c
         return server_refuse_as(client, ERR_TOO_BIG, "matter.note-long", WITH(most, ACKNOWLEDGEMENT_NOTE_BYTES_MAX));
     enum err err = find(engine, client, ask->name, &row);
     if (err != OK) return err;
+    if (left_to_signers(&client->principal, &row.matter)) {
+        char who[PRINCIPAL_TEXT_BYTES];
+        principal_text(who, &client->principal);
+        return server_refuse_as(client, ERR_DENIED, "right.lacking", WITH(who, who), WITH(right, user_right_name(RIGHT_SIGN)),
+                                WITH(user, client->principal.name));
+    }
     struct store_batch *batch = store_batch_new(engine->store);
     *said = (struct acknowledgement){.at_ms = engine_wall_ms(engine), .seen = matter_seen(&row.matter)};
     snprintf(said->id, sizeof said->id, "%s", row.matter.id);
