@@ -177,6 +177,9 @@ function changes(group, name, { user, reload }) {
   };
 }
 
+/** @param {DirectoryRow} row */
+const plain_state = (row) => (row.agreed || row.admin ? "groups.member.member" : "groups.state.invited");
+
 // Who is who. A community's members have profiles, and its page also says who is there.
 /** @param {Directory} directory @param {(row: DirectoryRow) => Content} remove */
 function members({ directory: rows, community }, remove) {
@@ -205,7 +208,7 @@ function members({ directory: rows, community }, remove) {
   const plain_columns = [
     {
       head: t("state"),
-      cell: (row) => [state(row).some(Boolean) ? state(row) : t("groups.member.member"), by_name(row) && small(row.unreachable)],
+      cell: (row) => [state(row).some(Boolean) ? state(row) : t(plain_state(row)), by_name(row) && small(row.unreachable)],
     },
     { head: t("groups.since"), cell: (row) => when(row.removed ?? row.since), class: "tight" },
   ];

@@ -19,7 +19,7 @@ export function matter(each, page) {
   const buttons = el("div", { class: "buttons" }, each.link ?? slots.matter?.(/** @type {Matter} */ (each), page)),
     seen = each.acknowledged_by;
   const notes = [
-    t_or("matter." + each.kind, each.kind),
+    each.subject !== "act" && t_or("matter." + each.kind, each.kind),
     each.deadline ? el("strong", {}, sentence("due", { when: deadline(each.deadline) })) : each.since && when(each.since),
     seen && [sentence("matter.acknowledged", { name: person(seen) }), each.note && [": ", foreign(each.note, 200)]],
   ];
@@ -41,7 +41,7 @@ export function matter(each, page) {
       { class: "quiet" },
       each.tlp.startsWith("TLP:") && each.tlp !== "TLP:NONE" && [tlp(each.tlp), " "],
       each.urgent && !seen && [badge(t("matter.urgent"), "bad"), " "],
-      joined(notes, " · "),
+      joined(notes.filter(Boolean), " · "),
     ),
     buttons,
   );

@@ -2,7 +2,7 @@
 import { may, request, told } from "./act.js";
 import { cause } from "./causes.js";
 import { button, dialog, field, toast } from "./forms.js";
-import { address, el, facts, foreign, person, sure, when } from "./show.js";
+import { address, el, facts, foreign, part_of, person, sure, when } from "./show.js";
 import { sentence, t, t_or } from "./words.js";
 
 // The page that settles a matter, by its subject (node/control/matter.h). An empty id opens the page's list.
@@ -28,6 +28,10 @@ function place_of({ subject, subject_id, agency }) {
   return places[subject]?.() || null;
 }
 
+/** @param {Matter} matter */
+const shell = ({ command }) =>
+  el("span", { class: "quiet" }, t("node.remedy"), command && [": ", el("code", {}, foreign(command))]);
+
 /** @param {Matter} matter @param {string} verb @param {Page} page */
 async function second_person(matter, verb, page) {
   const act = await told("matter act", { name: matter.id }),
@@ -37,15 +41,19 @@ async function second_person(matter, verb, page) {
     [t("settle.by"), [person(act.by), ", ", when(act.at)]],
     [t("act.reason"), act.reason && foreign(act.reason)],
   ]);
+  const barred = act.stale && act.name.startsWith("user ");
   const fields = [
     described,
-    act.stale && el("p", { class: "problem" }, t(act.name.startsWith("user ") ? "users.stale" : "privacy.stale")),
+    act.stale && el("p", { class: "problem" }, t(barred ? "users.stale" : "privacy.stale")),
+    barred && act.text && shell(matter),
     act.goes && (await import("./privacy.js")).what_goes(act.goes),
     act.text && el("p", {}, act.name === "user change" ? rights_text(act.text.split(",")) : foreign(act.text, 4000)),
     verb === "refuse" && el("p", {}, t("settle.refuse.note")),
   ];
   const submit = () => request("matter " + verb, { name: matter.id });
-  const answer = await dialog(t("settle." + verb), fields, t(verb === "refuse" ? "settle.refuse" : "settle.confirm.go"), submit);
+  const asked = dialog(t("settle." + verb), fields, t(verb === "refuse" ? "settle.refuse" : "settle.confirm.go"), submit);
+  part_of(document.body, "dialog button.main").toggleAttribute("disabled", Boolean(barred) && verb === "confirm");
+  const answer = await asked;
   if (!answer) return;
   if (verb === "confirm") toast(t("settle.confirmed"));
   if (typeof answer.done?.[0] === "string") await (await import("./users.js")).link_show(page, sure(act.about), answer);
@@ -76,8 +84,7 @@ function unconfirmed(matter, page) {
 /** The page "This node" has the command. @param {Matter} matter @param {Page} page */
 function remedy(matter, page) {
   if (page.user.role !== "operator") return el("span", { class: "quiet" }, t("matter.operator"));
-  if (matter.subject !== "node")
-    return el("span", { class: "quiet" }, t("node.remedy"), matter.command && [": ", el("code", {}, foreign(matter.command))]);
+  if (matter.subject !== "node") return shell(matter);
   return !location.hash.startsWith(address("node")) && el("a", { href: address("node") }, t("node.remedy"));
 }
 
@@ -85,7 +92,7 @@ function remedy(matter, page) {
 export function matter_buttons(matter, page) {
   const place = page.user.role === "reader" ? null : place_of(matter),
     waits = matter.subject === "act",
-    signs = matter.cause_id === "agreement.to-sign" && may("sign") && may("policy"),
+    signs = matter.cause_id === "agreement.to-sign",
     claims = page.user.role !== "reader" && matter.cause_id === "routing.claims",
     alert = place && matter.acts.includes("mark-seen") && matter.subject_id;
   const seen = async () => (await import("./alerts.js")).mark_seen(sure(matter.subject_id), page);
@@ -96,7 +103,10 @@ export function matter_buttons(matter, page) {
     place && el("a", { href: place }, t("settle.open." + matter.subject)),
     claims && el("a", { href: address("routes", { group: sure(matter.values)[0] }) }, t("page.routes")),
     waits && unconfirmed(matter, page),
-    signs && el("a", { href: address("node", { agreements: 1 }) }, t("agreement.read")),
+    signs &&
+      may("policy") &&
+      el("a", { href: address("node", { agreements: 1 }) }, t(may("sign") ? "agreement.read" : "partners.agreements")),
+    signs && !(may("sign") && may("policy")) && el("span", { class: "quiet" }, t("agreement.who")),
     alert && may("requests") && button(t("settle.seen"), seen),
     acknowledges && button(t("settle.acknowledge"), () => acknowledge(matter, page)),
   ];

@@ -6,7 +6,24 @@ import { fetched } from "./fetched.js";
 import { button, dialog, toast } from "./forms.js";
 import { matter } from "./matter.js";
 import { terms } from "./node_terms.js";
-import { address, badge, card, date, distance, el, empty, facts, foreign, head, put, section, table, until, when } from "./show.js";
+import {
+  address,
+  badge,
+  card,
+  date,
+  distance,
+  el,
+  empty,
+  facts,
+  foreign,
+  head,
+  put,
+  section,
+  table,
+  tlp,
+  until,
+  when,
+} from "./show.js";
 import { number, sentence, t } from "./words.js";
 
 const DISK_FULL_PERCENT = 90;
@@ -17,6 +34,9 @@ const TOKENS_SHOWN = 8;
 const link = (page, text) => el("a", { href: address(page) }, text);
 /** @param {string} text */
 const command = (text) => el("code", { lang: "en" }, text);
+
+/** @param {string} name of a suspended partner or guest */
+export const resume = (name) => sentence("node.resume", { command: command("comity trust resume " + name) });
 
 // --- a new node ---
 
@@ -143,8 +163,8 @@ function tools(node, tokens) {
 }
 
 /** @param {string} name @param {Page} page */
-export async function suspend(name, page) {
-  const notes = [el("p", {}, t("node.suspend.note", { name })), el("p", {}, t("node.suspend.back"))],
+export async function suspend(name, page, note = "node.suspend.note") {
+  const notes = [el("p", {}, t(note, { name })), el("p", {}, resume(name))],
     work = () => told("trust suspend", { name });
   const done = await dialog(t("node.suspend.title", { name }), notes, t("node.suspend"), work, { kind: "danger" });
   if (!done) return;
@@ -157,7 +177,7 @@ function partners(rows, page) {
   const action = (/** @type {PartnerRow} */ { agency, suspended, standing }) =>
     !suspended
       ? button(t("node.suspend"), () => suspend(agency, page), "link")
-      : standing.includes("suspended") && sentence("node.resume", { command: command("comity trust resume " + agency) });
+      : standing.includes("suspended") && resume(agency);
   /** @type {Columns<PartnerRow>} */
   const columns = [
     { head: t("agency"), cell: (row) => foreign(row.agency, 80) },
@@ -170,6 +190,26 @@ function partners(rows, page) {
   return rows.length > 0 && section(t("page.partners"), table(t("page.partners"), columns, rows));
 }
 
+/** @param {NodeOverview} node @param {Page} page */
+export function guests(node, page) {
+  const action = (/** @type {Guest} */ { name, suspended }) =>
+    suspended
+      ? [badge(t("partners.standing.suspended"), "warn"), " ", resume(name)]
+      : may("suspend") && button(t("node.suspend"), () => suspend(name, page, "node.suspend.guest"), "link");
+  /** @type {Columns<Guest>} */
+  const columns = [
+    { head: t("name"), cell: (row) => el("strong", {}, foreign(row.name)) },
+    { head: t("label"), cell: (row) => tlp(row.label) },
+    { head: t("tools.used"), cell: (row) => (row.came ? distance(row.came) : "–") },
+    { head: el("span", { class: "unseen" }, t("agency.actions")), cell: action },
+  ];
+  return section(
+    t("node.guests"),
+    node.guests.length > 0 && table(t("node.guests"), columns, node.guests),
+    el("p", { class: "quiet" }, sentence("node.guests.add", { command: command("comity guest add NAME") })),
+  );
+}
+
 /** Others than operators come here for the policy, or to suspend a partner. @param {Page} page */
 async function running(page) {
   const { signal } = page;
@@ -180,7 +220,9 @@ async function running(page) {
     told("fetch list", {}, signal),
     may("accounts") ? told("token list", {}, signal) : null,
   ]);
-  const own = open.rows.filter((each) => each.subject === "node" || each.id === "delivery-constituents-mail"),
+  const own = open.rows
+      .filter((each) => each.subject === "node" || each.id === "delivery-constituents-mail")
+      .filter((each) => each.cause_id !== "agreement.to-sign"),
     left_out = open.counts.matters_open - open.rows.length;
   return {
     main: [first_steps(node, backup), health(node, own, left_out, page), fetched(lists, page)],

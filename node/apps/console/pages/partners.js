@@ -6,6 +6,7 @@ import { fetched, worth } from "./fetched.js";
 import { button } from "./forms.js";
 import { invitations } from "./invite.js";
 import { joining } from "./join.js";
+import { guests, resume, suspend } from "./node.js";
 import { oneway } from "./oneway.js";
 import {
   address,
@@ -56,6 +57,9 @@ async function load(signal) {
   return partners.sort((a, b) => Number(is_well(a)) - Number(is_well(b)) || a.agency.localeCompare(b.agency));
 }
 
+/** A suspended partner may be linked too. @param {Partner[]} all */
+const linked_text = (all) => t("partners.linked", { count: all.filter((each) => each.open.length > 0).length, all: all.length });
+
 // --- one partner ---
 
 /** @param {Partner} partner */
@@ -104,14 +108,14 @@ const reason = (each) =>
     "details",
     {},
     el("summary", {}, t_or("partners.cause." + each.cause, t("partners.cause.other"))),
-    el("p", { class: "quiet" }, foreign(each.why, 600)),
+    el("p", { class: "quiet", lang: "en" }, foreign(each.why, 600)),
   );
 
 /** @param {Partner} partner @param {DirectoryRow | undefined} profile @param {Page} page */
 function partner_card(partner, profile, page) {
   const { user } = page,
-    press = async () => (await import("./node.js")).suspend(partner.agency, page),
-    suspend = may("suspend") ? button(t("node.suspend"), press, "link") : el("small", {}, t("partners.suspend.who"));
+    press = () => suspend(partner.agency, page),
+    action = may("suspend") ? button(t("node.suspend"), press, "link") : el("small", {}, t("partners.suspend.who"));
   const ledger = is_officer(user) ? el("a", { href: address("ledger", { partner: partner.agency }) }, t("page.ledger")) : null;
   const node = card(
     el(
@@ -121,7 +125,7 @@ function partner_card(partner, profile, page) {
       partner.title === partner.agency ? null : el("span", { class: "quiet" }, foreign(partner.title, 80)),
       state_badge(partner),
       standing(partner) === "third-country" && badge(t("partners.standing.third-country"), "warn"),
-      el("div", { class: "buttons" }, ledger, !partner.suspended && suspend),
+      el("div", { class: "buttons" }, ledger, !partner.suspended && action),
     ),
     facts([
       [t("partners.contact"), contact(partner)],
@@ -133,6 +137,7 @@ function partner_card(partner, profile, page) {
       partner.agreements ? [t("partners.agreements"), list(partner.agreements, agreement)] : null,
       [t("agency.groups"), list(partner.groups, (name) => el("a", { href: address("groups", { name }) }, foreign(name)))],
     ]),
+    partner.standing.includes("suspended") && el("p", {}, resume(partner.agency)),
     is_well(partner) ? null : partner.reasons.map(reason),
     el("small", {}, t("partners.fingerprint"), " ", el("span", { class: "foreign" }, partner.fingerprint)),
   );
@@ -181,10 +186,9 @@ function ring(own, all) {
     each.carriers.filter((name) => names.includes(name)).map((name) => edge(at + 1, names.indexOf(name) + 1, "")),
   );
   const kind = (/** @type {Partner} */ each) => (each.state === "linked" ? "linked" : "cut");
-  const text = t("partners.linked", { count: all.filter((each) => each.state === "linked").length, all: all.length });
   return svg(
     "svg",
-    { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": text },
+    { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": linked_text(all) },
     others,
     partners.map((each, at) => edge(0, at + 1, kind(each))),
     partners.map(lag_text),
@@ -238,15 +242,15 @@ async function profiles_of(partners, signal) {
 /** @param {Page} page */
 export async function show(page) {
   const { main, signal, user } = page;
-  const [partners, invite, join, sources, links] = await Promise.all([
+  const [partners, invite, join, sources, links, node] = await Promise.all([
     load(signal),
     may("pin") ? invitations(page) : null,
     may("join") ? joining(page) : null,
     is_officer(user) ? told("fetch list", {}, signal) : null,
     user.role === "operator" ? told("parcel status", {}, signal) : null,
+    user.role === "operator" ? told("node overview", {}, signal) : null,
   ]);
   const profiles = await profiles_of(partners, signal);
-  const linked = t("partners.linked", { count: partners.filter((each) => each.state === "linked").length, all: partners.length });
   const cards = el(
     "div",
     { class: "partners" },
@@ -256,7 +260,7 @@ export async function show(page) {
     main,
     head(
       t("page.partners"),
-      partners.length > 0 ? el("span", { class: "quiet" }, linked) : null,
+      partners.length > 0 ? el("span", { class: "quiet" }, linked_text(partners)) : null,
       el("div", { class: "buttons" }, join?.button, invite?.button),
     ),
     invite?.cards,
@@ -264,6 +268,7 @@ export async function show(page) {
     partners.length === 0
       ? empty(t("partners.none"), t(invite ? "partners.none.invite" : join ? "partners.none.join" : "partners.none.ask"))
       : el("div", { class: "columns" }, cards, mesh(user.agency, partners)),
+    node?.matters_shown && guests(node, page),
     links && oneway(links),
     sources && fetched(sources, page),
   );

@@ -104,7 +104,7 @@ async function decide(verb, entries, page) {
   await dialog(t("held." + verb), fields, t("held." + verb), submit);
   if (!place.hasChildNodes()) return;
   if (refusals.length > 0) toast(new Error(t("held.refused", { count: refusals.length }) + " " + refusals[0].message));
-  else toast(t("held.done"));
+  else toast(t(verb === "undo" ? "held.undo.note" : "held.done"));
   await page.reload();
 }
 

@@ -2,6 +2,7 @@
 import { factor_badge, rights_text } from "./account.js";
 import { request } from "./act.js";
 import { explained, group_names, groups_of, handover, label_choice, name_props } from "./agency.js";
+import { matters } from "./ask.js";
 import { button, check, choice, dialog, field, toast } from "./forms.js";
 import { badge, el, foreign, head, part_of, put, table, tlp } from "./show.js";
 import { t, t_or } from "./words.js";
@@ -54,34 +55,40 @@ function sight_fields({ label, collections }) {
 function fields_of(me, account) {
   if (!account.within) return [el("p", { class: "quiet" }, t("users.second")), rights_fields(me, account)];
   if (account.factor === "provider") return [el("p", { class: "quiet" }, t("users.provided")), rights_fields(me, account)];
-  return [role_choice(me, account.role), sight_fields(account), rights_fields(me, account)];
+  return job_fields(me, account);
 }
 
-/** A job only fills in the form. @param {User} me */
-function job_fields(me) {
+/** A job only fills in the form, and leaves an existing account's label alone. @param {User} me @param {Colleague} [account] */
+function job_fields(me, account = undefined) {
   const single = el("div", { class: "fields" }),
-    sight = sight_fields({ label: "TLP:AMBER", collections: me.collections }),
+    sight = sight_fields(account ?? { label: "TLP:AMBER", collections: me.collections }),
     label = /** @type {HTMLSelectElement} */ (part_of(sight, "select")),
     lacking = el("p", { class: "quiet", role: "status" });
-  let label_chosen = false;
+  let label_chosen = Boolean(account);
   label.addEventListener("change", () => (label_chosen = true));
   const take = (/** @type {Job} */ job) => {
-    const beyond = job.rights.filter((each) => each === "confirm" || !me.rights.includes(each)),
+    const rights = job.rights.filter((each) => each !== "confirm"),
+      beyond = rights.filter((each) => !me.rights.includes(each)),
       wanted = job.label;
-    put(single, role_choice(me, job.role), rights_fields(me, { rights: job.rights.filter((each) => each !== "confirm") }));
-    put(lacking, beyond.length > 0 && t("users.job.beyond", { rights: rights_text(beyond) }));
+    put(single, role_choice(me, job.role), rights_fields(me, { rights }));
+    put(
+      lacking,
+      beyond.length > 0 && t("users.job.beyond", { rights: rights_text(beyond) }),
+      rights.length < job.rights.length && [" ", t("users.job.confirm")],
+    );
     if (!label_chosen) label.value = [...label.options].some((each) => each.value === wanted) ? wanted : me.label;
   };
   const option = (/** @type {Job} */ job) => {
-    const props = { type: "radio", name: "job", value: job.name, checked: job === jobs[0], onchange: () => take(job) };
+    const props = { type: "radio", name: "job", value: job.name, checked: !account && job === jobs[0], onchange: () => take(job) };
     return check([t("users.job." + job.name), el("small", {}, t("users.duties." + job.name))], props);
   };
   const offered = jobs.filter((job) => roles_of(me).includes(job.role)).map(option),
     list = el("fieldset", { class: "ticks jobs" }, el("legend", {}, t("users.job")), offered);
   // With another role or other rights, it is none of these jobs.
   single.addEventListener("change", () => list.querySelectorAll("input").forEach((each) => (each.checked = false)));
-  take(jobs[0]);
-  return [list, lacking, sight, el("details", {}, el("summary", {}, t("users.more")), single)];
+  if (account) put(single, role_choice(me, account.role), rights_fields(me, account));
+  else take(jobs[0]);
+  return [list, lacking, sight, el("details", { open: Boolean(account) }, el("summary", {}, t("users.more")), single)];
 }
 
 // The node does what the user may give at once. All the ticked rights are then asked for by themselves, for a second person.
@@ -165,10 +172,16 @@ const login_of = (row) =>
 export async function show(page) {
   const [listed] = (await request("user list", {}, page.signal)).documents;
   jobs = listed.jobs;
+  const open = (await matters(page.signal, { limit: 500 })).rows;
+  const waiting = open.filter((each) => each.subject === "act" && each.values?.[1] === "user change");
   const users = listed.users.map((user) => ({ ...user, rights: user.rights === "none" ? [] : user.rights.split(",") }));
   const name = (/** @type {Colleague} */ row) => [
     el("strong", {}, foreign(row.name)),
     row.sessions > 0 ? el("p", { class: "quiet" }, t("users.online")) : null,
+  ];
+  const rights = (/** @type {Colleague} */ row) => [
+    rights_text(row.rights),
+    waiting.some((each) => each.values?.[3] === row.name) && el("p", {}, badge(t("users.waiting"), "warn")),
   ];
   /** @type {Columns<Colleague>} */
   const columns = [
@@ -176,7 +189,7 @@ export async function show(page) {
     { head: t("agency.role"), cell: (row) => t("role." + row.role), class: "tight" },
     { head: t("label"), cell: (row) => tlp(row.label) },
     { head: t("agency.groups"), cell: (row) => groups_of(row.collections), class: "name" },
-    { head: t("agency.rights"), cell: (row) => rights_text(row.rights) },
+    { head: t("agency.rights"), cell: rights },
     { head: t("factor.title"), cell: login_of },
     {
       head: el("span", { class: "unseen" }, t("agency.actions")),
@@ -189,5 +202,6 @@ export async function show(page) {
     { class: "buttons" },
     button(t("users.add"), () => add(page), "main"),
   );
-  put(page.main, head(t("page.users"), buttons), table(t("page.users"), columns, users));
+  const commands = waiting.map((each) => handover(`${t("node.remedy")} (${t("users.waiting")})`, each.command ?? ""));
+  put(page.main, head(t("page.users"), buttons), commands, table(t("page.users"), columns, users));
 }

@@ -99,7 +99,14 @@ interface Backup {
   backup_same_disk?: boolean;
 }
 type Warning = Pick<Matter, "id" | "kind" | "tlp" | "cause" | "cause_id" | "values" | "command" | "deadline">;
+interface Guest {
+  name: string;
+  label: string;
+  came?: string;
+  suspended: boolean;
+}
 interface NodeOverview {
+  guests: Guest[];
   warnings: Warning[];
   version: string;
   node: string;

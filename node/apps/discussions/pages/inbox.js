@@ -1,14 +1,14 @@
 // Inbox: the morning's work. First what waits for somebody and the user's news, then what arrived, by report. Beside it,
 // what concerns this agency, and the numbers of all arrivals.
 import { told } from "./act.js";
-import { ask, matters } from "./ask.js";
+import { ask, asker, matters } from "./ask.js";
 import { matter } from "./matter.js";
 import { news_load, news_section } from "./news.js";
 import { publication_list, publication_search, publications } from "./publications.js";
 import { address, badge, date, distance, el, empty, foreign, head, line, problem, put, section, sure, tlp, when } from "./show.js";
 import { subjects } from "./subjects.js";
 import { joined, kind_name } from "./terms.js";
-import { number, sentence, t } from "./words.js";
+import { number, sentence, t, t_or } from "./words.js";
 
 /** @typedef {import("./matter.js").Waiting} Waiting */
 /** @typedef {Awaited<ReturnType<typeof matters>>} Matters */
@@ -36,10 +36,10 @@ function last_visit(user) {
 // Nodes of partners without a link, as matters are shown.
 /** @param {Mesh} mesh */
 function unlinked({ peers, links }) {
-  const reasons = new Map(links.unlinked.map((each) => [each.node, each.why]));
+  const reasons = new Map(links.unlinked.map((each) => [each.node, each.cause]));
   const said = (/** @type {MeshNode} */ { agency, node }) => [
     sentence("matter.unlinked", { name: foreign(agency, 80) }),
-    reasons.get(node) && [": ", el("span", { lang: "en" }, foreign(reasons.get(node), 400))],
+    reasons.get(node) && [". ", t_or("partners.cause." + reasons.get(node), "")],
   ];
   const link = () => el("a", { href: address("partners") }, t("page.partners"));
   return peers.nodes
@@ -47,12 +47,15 @@ function unlinked({ peers, links }) {
     .map((each) => ({ id: "link-" + each.node, kind: "link", said: said(each), tlp: "none", link: link() }));
 }
 
+/** @param {Waiting} each */
+const asked_by_user = (each) => each.subject === "act" && each.values?.[0] === "user " + asker.user?.name;
+
 // The node sends the matters in the order of their urgency. Each goes into the first group that takes it.
 const ABOUT_NODE = ["trust", "certificate", "clock", "agreement", "delivery", "problem", "link"];
 /** @type {Record<string, (matter: Waiting) => boolean | undefined>} */
 const groups = {
   urgent: (each) => each.urgent,
-  partners: (each) => ["request", "permission", "alert", "signature"].includes(each.kind),
+  partners: (each) => ["request", "permission", "alert", "signature"].includes(each.kind) && !asked_by_user(each),
   node: (each) => ABOUT_NODE.includes(each.kind),
   ours: () => true,
 };

@@ -10,13 +10,15 @@ import threading
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../e2e"))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
-from lib import Node, check, check_equal, main, must, note, settle, story  # noqa: E402
+from lib import Node, check, check_equal, free_port, main, must, note, settle, story  # noqa: E402
 from console.logins import at_another_login  # noqa: E402
 
 AGREEMENT = b"""agreement: Fraud desk
 parties: [self, police.example]
 clauses: [{from: any, to: any, label_max: TLP:RED, reshare: with-permission}]
 hit_no_hit: {kinds: [domain]}
+until: 2099-01-01T00:00:00Z
+on_end: policy
 """
 # The numbers in a table of lists that stand on more than one line.
 TORN = """const texts = document.createTreeWalker(document.querySelector("table:has(.origin)"), NodeFilter.SHOW_TEXT), torn = [];
@@ -52,7 +54,7 @@ def add_user(page, node):
     page.click("Add a user")
     page.fill("Name", "ines")
     page.click("Investigates")
-    page.sees("The account will lack what you may not do yourself", "correct and remove records", "a second person confirms")
+    page.sees("The account will lack what you may not do yourself", "correct and remove records", "shows the command")
     check("users.duties" not in page.text(), "each job says what it does")
     check("see own records" not in page.texts("dialog")[0], "the single rights are folded away")
     page.judge("user-jobs")
@@ -63,7 +65,7 @@ def add_user(page, node):
         page.sees(refusal)
     page.fill("Groups", "*")
     page.click("Add and make a link")
-    page.sees("#welcome/", "The others wait for a second person")
+    page.sees("#welcome/", "new rights wait", "comity user change ines --may ")
     check('"user change ines"' in node("matter", "list").text, "the other rights wait", lambda: node("matter", "list"))
     ines, = [each for each in node("user", "list", "--json").value["users"] if each["name"] == "ines"]
     check_equal((ines["role"], ines["rights"]), ("analyst", "records,share,requests,decide,cases"),
@@ -210,6 +212,40 @@ def first_day(place):
         leaving(page, node)
         second_person(page, node)
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "the browser complains of refusals only")
+    finally:
+        page.close()
+
+
+@story
+def guests_and_rights(place):
+    """An operator sees and suspends a guest. A supervisor who cannot give an analyst's rights is shown the command that can."""
+    node = place.node("cert.example")
+    console(node)
+    web.configure(node, "web.guests", "127.0.0.1:%d" % free_port())
+    web.start(place, node, link=False)
+    added = node("guest", "add", "cert.far")
+    check_equal(added.code, 0, "a guest is added", added)
+    page = Browser()
+    try:
+        page.enter(node, "olga", "node")
+        page.go("Partners")
+        page.sees("Guests", "cert.far", "comity guest add NAME")
+        page.click("Suspend", "main td")
+        page.click("Suspend", "dialog")
+        page.sees("comity trust resume cert.far")
+        page.judge("guests")
+        node("user", "add", "bert", "--role", "analyst")
+        page.go("Users")
+        row_click(page, "bert", "Change")
+        page.click("Analyses")
+        page.click("Save")
+        page.sees("new rights wait")
+        page.driver.get("about:blank")
+        page.enter(node, "vera", "supervision")
+        page.click("Confirm as second person")
+        page.sees("You cannot confirm this", "comity user change bert --may ")
+        check(not page.all("dialog button.main")[0].is_enabled(), "nobody is invited to confirm in vain")
+        page.judge("user-barred")
     finally:
         page.close()
 
@@ -438,7 +474,8 @@ def with_partners(place):
         same_disk(page)
         page.sees("hit_no_hit: yes", HOSTILE[:40], "Remedy in the node's shell")
         page.click("Fraud desk")
-        page.sees("with permission")
+        page.sees("with permission", "has signed", "Afterwards the policy alone decides")
+        check("comity:on-end" not in page.text(), "the terms have no internal code")
         page.click("Suspend", "main")
         page.sees("Suspend " + ministry.name)
         page.click("Suspend")

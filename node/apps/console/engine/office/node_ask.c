@@ -8,7 +8,9 @@
 #include "node/engine/base/policy/accounts.h"
 #include "node/engine/base/policy/principals.h"
 #include "node/engine/base/policy/secrecy_of.h"
+#include "node/engine/base/policy/suspended.h"
 #include "node/engine/base/runtime/answer.h"
+#include "node/engine/base/runtime/guest_rows.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/siblings/shared_access.h"
 #include "node/engine/serving/tools/hooks.h"
@@ -23,6 +25,16 @@ static bool disk_read(const struct engine *engine, uint64_t *size_bytes, uint64_
     return true;
 }
 
+/* How many objects a guest holds is left out, since it counts those of every label. */
+static void guests_put(struct engine *engine, struct document_rows *rows) {
+    for (size_t i = 0; i < guest_rows_of(engine)->count; i++) {
+        const struct guest_line *guest = &guest_rows_of(engine)->rows[i].line;
+        const struct guest_note *note = guest_note_of(engine, guest->id);
+        document_row(rows, KEY_TIME("came", note ? note->came_ms : 0), KEY("label", tlp_name(guest->label_max)),
+                     KEY("name", (const char *)guest->name), KEY("suspended", partner_suspended(engine, guest->id)));
+    }
+}
+
 enum err office_ask_node(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct secrecy internal = secrecy_of_agency();
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
@@ -33,18 +45,20 @@ enum err office_ask_node(struct engine *engine, struct client *client, const str
     const bool disk = disk_read(engine, &disk_bytes, &disk_percent);
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     agency_fingerprint(fingerprint, engine->agency_id);
-    struct document_rows warnings = {0};
+    struct document_rows warnings = {0}, guests = {0};
+    const bool shown = secrecy_shown(engine, &client->principal, &internal);
+    if (shown) guests_put(engine, &guests);
     warnings_put(engine, &client->principal, &warnings);
     const enum err err = reply(client, frame, KEY_TIME("certificate_ends", self ? agency_node_term(self, now_ms).not_after_ms : 0),
                                KEY_IF(disk, KEY("disk_bytes", disk_bytes)), KEY_IF(disk, KEY("disk_percent", disk_percent)),
-                               KEY("fingerprint", fingerprint), KEY("hooks", hook_desk_of(engine)->count),
-                               KEY("hooks_failing", hook_desk_of(engine)->failing),
-                               KEY("matters_shown", secrecy_shown(engine, &client->principal, &internal)),
+                               KEY("fingerprint", fingerprint), KEY("guests", &guests), KEY("hooks", hook_desk_of(engine)->count),
+                               KEY("hooks_failing", hook_desk_of(engine)->failing), KEY("matters_shown", shown),
                                KEY_HEX("node", engine->node_id, 4), KEY("partners", gossip_agency_count(engine->gossip) - 1),
                                KEY("shows_cases", engine->policy.exits[POLICY_CONSOLE].own_records),
                                KEY_TIME("started", now_ms - running_ms), KEY("tokens", tokens ? tokens->count : 0),
                                KEY("users", users ? users->count : 0), KEY("version", COMITY_VERSION), KEY("warnings", &warnings));
     buf_free(&warnings.values);
+    buf_free(&guests.values);
     return err;
 }
 
