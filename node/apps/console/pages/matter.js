@@ -20,7 +20,7 @@ export function matter(each, page) {
     seen = each.acknowledged_by,
     immediate = each.kind === "request" && each.values?.at(-1) === "immediate";
   const notes = [
-    t_or("matter." + each.kind, each.kind),
+    each.subject !== "act" && t_or("matter." + each.kind, each.kind),
     each.deadline ? el("strong", {}, sentence("due", { when: deadline(each.deadline) })) : each.since && when(each.since),
     seen && [sentence("matter.acknowledged", { name: person(seen) }), each.note && [": ", foreign(each.note, 200)]],
   ];
@@ -42,7 +42,7 @@ export function matter(each, page) {
       { class: "quiet" },
       each.tlp.startsWith("TLP:") && each.tlp !== "TLP:NONE" && [tlp(each.tlp), " "],
       each.urgent && !seen && [badge(t(immediate ? "request.pressing.immediate" : "matter.urgent"), "bad"), " "],
-      joined(notes, " · "),
+      joined(notes.filter(Boolean), " · "),
     ),
     buttons,
   );
