@@ -88,7 +88,7 @@ bool rule_agreement_over(struct policy_question *question) {
         return !excepted(question) &&
                policy_deny(question,
                            "agreement %s with %s has ended, so personal and police data are refused: sign a new one, or name the "
-                           "recipient and give --exception GROUNDS, which the audit log records",
+                           "recipient and give --exception GROUNDS, which the ledger records",
                            agreement->id, policy_reader_name(question));
     return question->marks->legal_basis.size == 0 &&
            policy_deny(question,

@@ -16,7 +16,7 @@ static const struct {
     [VERDICT_NOT_YET_VALID] = {VERDICT_CONTEXT, "not-yet-valid", "its indicator is not valid yet"},
     [VERDICT_TO_IDS] = {VERDICT_CONTEXT, "to-ids", "its author reports it, but not for alerting (to_ids)"},
     [VERDICT_SPECIAL] = {VERDICT_CONTEXT, "special", "it would hit far more than an attacker, or is a partner's inner address"},
-    [VERDICT_NEVER_BLOCK] = {VERDICT_CONTEXT, "never-block", "it is on the allowlist"},
+    [VERDICT_NEVER_BLOCK] = {VERDICT_CONTEXT, "never-block", "it is on the never-block list"},
     [VERDICT_OWN_REVOKED] = {VERDICT_CONTEXT, "own-revoked", "this agency revoked its indicator after others had reported it"},
     [VERDICT_BENIGN] = {VERDICT_HARMLESS, "benign", "its author reports it as benign"},
     [VERDICT_OWN_BENIGN] = {VERDICT_HARMLESS, "own-benign", "this agency reports it as benign"},

@@ -325,7 +325,7 @@ static bool unblocked_told(const struct engine *engine, struct client *client, s
         struct buf text = {0};
         if (found.word != LISTS_STOPPED) continue;
         observable_text(&text, item.observables[i]);
-        buf_put_format(&text, ": allowlisted (on the never-block list %s), so no blocking export will contain it%c", found.list, 0);
+        buf_put_format(&text, ": on the never-block list %s, so no blocking export will contain it%c", found.list, 0);
         item_told(client, &(struct item_verdict){.rule = CONTROL_RULE_UNBLOCKED, .reason = text.failed ? "" : (char *)text.data});
         buf_free(&text);
         return true;

@@ -9,7 +9,7 @@ const struct refusal_row refusals_of_node[] = {
     {"fetch.exists", "a list of this name was added before", ": --replace changes it"},
     {"fetch.host", "this host is not taken: {why}", NULL},
     {"fetch.name", "a list's name has up to 64 letters, digits, '.', '-' and '_', and begins with a letter or digit", NULL},
-    {"fetch.other-never-block", "a list that exists cannot become an allowlist, or cease to be one",
+    {"fetch.other-never-block", "a list that exists cannot become a never-block list, or cease to be one",
      "=--replace cannot add or drop --never-block: `comity fetch remove` ends this list"},
     {"fetch.other-notify", "a list that exists cannot begin or cease to send notifications",
      "=--replace cannot add or drop --notify: `comity fetch remove` ends this list"},

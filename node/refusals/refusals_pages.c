@@ -30,7 +30,7 @@ const struct refusal_row refusals_on_pages[] = {
     {"id.ambiguous", "{count} ids begin with these digits, among them {candidates}. Give more digits.", NULL},
     {"introduction.name-taken", "Other keys are trusted as {name}. Choose another name, or ask your node's operator.", NULL},
     {"invitation.no-address", "Partners know no address of this node. Give one, or let your partner invite you.", NULL},
-    {"ledger.too-long", "The audit log is too long to be checked here. Your node's operator can check it.", NULL},
+    {"ledger.too-long", "The ledger is too long to be checked here. Your node's operator can check it.", NULL},
     {"listing.hidden", "The case also has records that you may not see: somebody who may has to list it.", NULL},
     {"listing.partner",
      "Nothing was changed: hit/no-hit with {agency} is not possible. The policy and an agreement must allow it, and the partner "

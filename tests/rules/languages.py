@@ -88,7 +88,7 @@ def used():
 
 
 def looks():
-    """Yields the file and the name of each way of reading that the audit log records."""
+    """Yields the file and the name of each way of reading that the ledger records."""
     exits = "gossip/policy/policy_exit.c"
     for name in re.findall(r'\[POLICY_(?!PUBLISH|RESHARE|METRICS)\w+\] = "([^"]+)"', read(exits)):
         yield exits, name

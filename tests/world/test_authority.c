@@ -41,7 +41,7 @@ static void test_trust_covers_alerts(void **state) {
     assert_true(police_says(world, A, "rule show sid:4 --json", "\"never_block\":\"198.51.100.1-198.51.100.99\""));
     assert_null(police_offer(world, A, "held"));
     world_must(world, A, "rule release --waiting --from b");
-    assert_non_null(strstr(world_blamed(world), "names values on the allowlist: ministry.example"));
+    assert_non_null(strstr(world_blamed(world), "names values on the never-block list: ministry.example"));
     world_run(world, SECOND);
     assert_true(exported(world, A, "sid:3;"));
     assert_null(police_offer(world, A, "held"));
@@ -209,7 +209,7 @@ static void test_a_name_in_a_reason(void **state) {
     world_ask(world, sibling, "search 198.51.100.8 --reason 'call from BEISPIEL, Zora'");
     world_ask(world, A, "search 198.51.100.9 --reason 'routine'");
     assert_true(
-        police_says(world, A, "ledger erase 'Zora Beispiel' --reason request", "1 rows of this audit log have it in a reason"));
+        police_says(world, A, "ledger erase 'Zora Beispiel' --reason request", "1 rows of this ledger have it in a reason"));
     assert_true(police_says(world, A, "ledger subject 'Zora Beispiel'", "stays on record"));
     assert_true(strstr(world_said(world), "complaint against") && strstr(world_said(world), "call from"));
     assert_null(strstr(world_said(world), "routine"));

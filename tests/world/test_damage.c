@@ -403,7 +403,7 @@ static void test_no_second_history(void **state) {
     table_spoil(world, LOG_SUFFIX, MISSING);
     assert_false(starts(world));
     world_refused(world, A, "--accept-loss", "rebuild --quiet");
-    assert_true(strstr(world_said(world), "erasures, suspensions") && strstr(world_said(world), "rows of the audit log"));
+    assert_true(strstr(world_said(world), "erasures, suspensions") && strstr(world_said(world), "rows of the ledger"));
     assert_false(starts(world));
     assert_int_equal(world_ask(world, A, "rebuild --quiet --accept-loss"), 5);
     assert_int_equal(unlink(path_of(world, A, DIR_RESTORED)), 0);

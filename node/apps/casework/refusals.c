@@ -73,7 +73,7 @@ const struct refusal_row refusals_of_casework[] = {
      "{constituent} is not in the table of constituents, so nobody can tell whether a value is one of its hosts. Add it there, or "
      "send the notice without values",
      NULL},
-    {"notice.allowlisted", "{value} is on an allowlist, so it goes into no notice", NULL},
+    {"notice.allowlisted", "{value} is on a never-block list, so it goes into no notice", NULL},
     {"notice.record-unknown", "the case has no record {record}", ": `comity case show` lists them"},
     {"notice.record", "{record} has no value, or is personal data, marked or revoked, so it goes into no notice", NULL},
     {"notice.label", "a chosen value has the label {label}, so the notice needs that too", NULL},

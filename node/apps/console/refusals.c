@@ -4,8 +4,8 @@
 const struct refusal_row refusals_of_console[] = {
     {"ledger.too-many-objects", "too many objects have this value: give the id of one of them", NULL},
     {"ledger.unknown-object",
-     "no object that you may see has this id. The audit log cannot name an object that has expired or was erased", NULL},
-    {"ledger.search-right", "searching the audit log for a value needs the right evidence", NULL},
+     "no object that you may see has this id. The ledger cannot name an object that has expired or was erased", NULL},
+    {"ledger.search-right", "searching the ledger for a value needs the right evidence", NULL},
     {"console.encoding", "that encoding is unknown: name one such as windows-1250, or save the file as UTF-8", NULL},
     {"file.name", "a file's name has 1 to 255 bytes, on one line", NULL},
     {"file.too-many", "at most 20 files go with a report or an alert", NULL},

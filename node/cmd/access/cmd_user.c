@@ -248,7 +248,7 @@ const struct command cmd_user = {
         "constituents), privacy (answers citizens), supervision (audits, signs agreements, is the second person) and node (runs\n"
         "it). The last three see up to TLP:AMBER+STRICT. In place of a job, give a role and single rights.\n"
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
-        "also sees the audit log. An operator also sees the page This node, and the state of one-way links.\n"
+        "also sees the ledger. An operator also sees the page This node, and the state of one-way links.\n"
         "A user only reads, unless --may gives rights: share (publish, correct, recall, sightings, alerts), requests (ask and\n"
         "answer), decide (permissions, quarantine, matters), act (these three), records (see own records), evidence, groups, pin\n"
         "(invite partners), accounts (users and tokens), confirm (as second person), cases (open them, add records, offer them),\n"

@@ -84,7 +84,7 @@ static enum err ledger_try(struct drill *drill, char why[static 256]) {
     secret_wipe(options.store_key, sizeof options.store_key);
     if (err != OK) return err;
     const uint64_t last = store_disclosure_last(store, hash);
-    (void)snprintf(why, 256, "rows of the audit log cannot be read");
+    (void)snprintf(why, 256, "rows of the ledger cannot be read");
     if (last > 0) err = store_disclosures(store, 1, last, row_count, drill);
     store_close(store);
     return err == OK && drill->rows_bad > 0 ? ERR_CORRUPT : err;
@@ -123,7 +123,7 @@ static void told(const struct drill *drill) {
         if (made_ms != 0) buf_put_format(&out, "It is of %.19sZ, %s ago. ", moment, age);
         buf_put_format(&out,
                        "Its keys open, and its files are sound.\nBeside cases and settings, it has %s objects and messages and %s "
-                       "audit log rows.\n",
+                       "ledger rows.\n",
                        items, rows);
         buf_put_format(&out, "A real restore also needs the %s%s.\n",
                        root_file_of(drill->source.staged, DIR_ROOT_KEY) == ROOT_FILE_SAFE

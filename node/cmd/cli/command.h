@@ -32,11 +32,11 @@ struct command_option {
 };
 
 #define REASON_OPTION                                                                                                              \
-    { "reason", "TEXT", "the reason for the query, which the audit log records" }
+    { "reason", "TEXT", "the reason for the query, which the ledger records" }
 
 /* Of commands that send to other agencies; client_open passes it to the node. */
 #define EXCEPTION_OPTION                                                                                                           \
-    { "exception", "GROUNDS", "send personal data without an agreement this once; the audit log records the grounds" }
+    { "exception", "GROUNDS", "send personal data without an agreement this once; the ledger records the grounds" }
 
 struct invocation;
 

@@ -8,7 +8,6 @@
 void stopped_change_note(const struct invocation *invocation, enum access_file kind) {
     enum err err = changed_by_note(invocation->dir, kind, login_of(getpid(), geteuid()));
     if (err != OK)
-        command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: %s/" CHANGED_BY_FILE ": %s; the audit log will not name who made this change", invocation->dir,
-                     err_text(err));
+        command_fail(invocation, OUTCOME_SUCCESS, "note: %s/" CHANGED_BY_FILE ": %s; the ledger will not name who made this change",
+                     invocation->dir, err_text(err));
 }

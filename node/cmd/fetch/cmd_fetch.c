@@ -274,7 +274,7 @@ const struct command cmd_fetch = {
         "`allow` has named it. `add`, `now` and `allow` wait for the fetch, and exit 3 if it failed. `remove` ends the values.\n"
         "With --notify, the file goes to `comity notify` instead, for a group or for self. The rows of one day are one "
         "notification.\n"
-        "With --never-block, the file's names and addresses join the allowlist of this node.",
+        "With --never-block, the file's names and addresses join the never-block list of this node.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -381,7 +381,7 @@ static void never_block_offer(struct fetching *fetching) {
     const enum err err = never_block_read(&writer, mapped(fetching->input), done);
     done->published = err == OK && fwrite(writer.out.data, writer.out.size, 1, file) == 1 && fflush(file) == 0;
     if (!done->published)
-        (void)FAIL(fetching, "it is not taken as an allowlist: %.300s",
+        (void)FAIL(fetching, "it is not taken as a never-block list: %.300s",
                    err == ERR_SYNTAX ? done->refusal : err_text(err == OK ? ERR_IO : err));
     buf_free(&writer.out);
 }

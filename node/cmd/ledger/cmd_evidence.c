@@ -222,8 +222,8 @@ static enum outcome holds_change(const struct invocation *invocation) {
     if ((standing.what.size > 0) == (invocation->argument_count > 1))
         return command_usage(invocation, "which object? Give its id, as `comity search` shows it");
     if (!text || !*text)
-        return command_usage(invocation, hold ? "name the court's order: --order TEXT; the audit log records it"
-                                              : "give a reason: --reason TEXT; the audit log records it");
+        return command_usage(invocation, hold ? "name the court's order: --order TEXT; the ledger records it"
+                                              : "give a reason: --reason TEXT; the ledger records it");
     if (command_has(invocation, "whole")) return wholes_change(invocation, verb, text);
     worst = client_open(&client, invocation);
     if (worst == OUTCOME_SUCCESS && standing.what.size > 0) worst = standing_change(&client, &standing, hold, &done);
@@ -309,7 +309,7 @@ const struct command cmd_evidence = {
         "\n"
         "`hold` keeps a sealed copy until `release`. If the author recalls the object, if it expires, if its group ends or if it\n"
         "is erased here, nobody can find it any more, but `export` still writes it. The author is notified that the object is\n"
-        "kept under a court order. Anyone who may use this node's commands may set and release holds; the audit log records each\n"
+        "kept under a court order. Anyone who may use this node's commands may set and release holds; the ledger records each\n"
         "such action. An own record can be held like an object; if several cases have it, ID@CASE names one.\n"
         "A hold with --filter, --group, --case or --about is standing: it also covers what comes later. `release` takes the same\n"
         "option, or the hold's name from `list`.",

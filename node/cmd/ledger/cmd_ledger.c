@@ -121,7 +121,7 @@ static void verdict_text(struct buf *out, const struct ledger_check *check, cons
     if (terminal_present() && check->fault_count == 0)
         buf_put_format(
             out,
-            "The audit log is whole: %" PRIu64
+            "The ledger is whole: %" PRIu64
             " rows, %zu of them without details. All that this node has sent has its row. It is signed up to row %" PRIu64 ".\n",
             check->rows, check->erased_count, ledger_check_signed(check));
     else
@@ -198,7 +198,7 @@ static const struct command_option options[] = {
      "show, transfers"},
     {"objects", NULL, "disclosures with their objects; objects that are no longer stored are only counted", "show"},
     {"details", NULL, "at a terminal, show all that each row records", "show"},
-    {"reason", "TEXT", "the reason, which the audit log records", "erase, subject, show, transfers"},
+    {"reason", "TEXT", "the reason, which the ledger records", "erase, subject, show, transfers"},
     {"similar", NULL, "also objects that have the name only in another spelling, on this node; read them first", "erase"},
     {"linked", NULL, "also what is linked by a number, the record, part of the name or a file's content; read it first", "erase"},
     {"dry-run", NULL, "list what would be erased at all nodes of this agency, and erase nothing", "erase"},
@@ -238,7 +238,7 @@ const struct command cmd_ledger = {
         "the chain. `verify` checks all of this; on failure it names the broken row and the failed check (exit 1). `verify`\n"
         "and `show` also work while the node is stopped.\n"
         "`show --objects` lists the disclosed objects, with --to for one agency. Objects that have since been recalled,\n"
-        "expired or erased are only counted. It needs a running node, which records the query in its audit log.\n"
+        "expired or erased are only counted. It needs a running node, which records the query in its ledger.\n"
         "`transfers` adds up the personal and police data that all nodes of this agency sent, by partner, month and legal\n"
         "basis. It exits with 3 if a node did not answer.\n"
         "`export` writes a signed file for an audit; verify_ledger.py (/usr/share/doc/comity/audit/) checks it without a\n"

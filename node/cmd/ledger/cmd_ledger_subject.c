@@ -431,7 +431,7 @@ static enum outcome erase_all(const struct invocation *invocation, const char *v
                        list_count(&subject, LIST_UNREAD), reasons_count(&subject), left_count(&subject));
     if (outcome == OUTCOME_SUCCESS && !invocation->json) staying_text(&out, &subject, "not erased");
     if (outcome == OUTCOME_SUCCESS && !invocation->json && reasons_count(&subject) > 0)
-        buf_put_format(&out, "%zu rows of this audit log have it in a reason (`comity ledger subject`); " REASONS_STAY "\n",
+        buf_put_format(&out, "%zu rows of this ledger have it in a reason (`comity ledger subject`); " REASONS_STAY "\n",
                        reasons_count(&subject));
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? erased_nodes_json : agency_nodes_erased)(&out, &nodes);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && nodes.count > 1)
@@ -469,7 +469,7 @@ static void outlook_text(struct buf *out, const struct subject *subject, bool si
         if (erase_outlook_takes(&subject->data.held[i], similar)) held_text(out, subject, &subject->data.held[i]);
     buf_put_text(out,
                  "with them go their earlier versions and attachments, what waits in the outbox with this value, and the value "
-                 "in the audit log's searches\n");
+                 "in the ledger's searches\n");
     staying_text(out, subject, "would stay");
     count += list_count(subject, LIST_LINKED) + list_count(subject, LIST_UNREAD) + left_count(subject);
     if (count < subject->data.count)
@@ -505,7 +505,7 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     const char *reason = command_value(invocation, "reason");
     if (command_has(invocation, "dry-run")) return erase_foresee(invocation, value);
     if (!reason || !*reason || strlen(reason) > REASON_MAX || !pack_utf8_valid(bytes_of_text(reason)))
-        return command_usage(invocation, "give --reason TEXT, of at most %d bytes: the audit log records it", REASON_MAX);
+        return command_usage(invocation, "give --reason TEXT, of at most %d bytes: the ledger records it", REASON_MAX);
     const enum outcome outcome = erase_foresee(invocation, value);
     return outcome == OUTCOME_SUCCESS ? erase_all(invocation, value, reason) : outcome;
 }

@@ -129,7 +129,7 @@ static enum err report_words(struct buf *out, struct bytes document) {
     static const struct print_own cells[] = {{"by exception", exception_cell}, {0}};
     const enum err err = print_list(out, document, "transfers",
                                     "partner: agency, month, legal basis: legal_basis, objects, transfers, by exception: exception",
-                                    cells, "The audit logs record no such transfer of personal data.\n");
+                                    cells, "The ledgers record no such transfer of personal data.\n");
     document_each(document, "incomplete", gap_put, out);
     if (document_number(document, "unreadable") > 0)
         buf_put_format(out, "NOT COUNTED: %llu rows whose details were erased or cannot be read.\n",

@@ -33,9 +33,8 @@ static enum outcome store_take(struct ledger_source *source, struct keyfile *key
     if (err == OK) err = store_open(&source->store, &options, why, sizeof why);
     explicit_bzero(options.store_key, sizeof options.store_key);
     if (err == OK) return OUTCOME_SUCCESS;
-    return command_fail(source->invocation, OUTCOME_INTERNAL,
-                        "the store in %s cannot be opened, so its audit log cannot be read: %s", source->invocation->dir,
-                        why[0] ? why : err_text(err));
+    return command_fail(source->invocation, OUTCOME_INTERNAL, "the store in %s cannot be opened, so its ledger cannot be read: %s",
+                        source->invocation->dir, why[0] ? why : err_text(err));
 }
 
 enum outcome ledger_source_open(struct ledger_source *out, const struct invocation *invocation, bool running) {
@@ -129,7 +128,7 @@ static bool block_answer(void *context, const void *answer) {
 /* --- from a store --- */
 
 static enum outcome unread(const struct ledger_source *source, enum err err) {
-    return command_fail(source->invocation, OUTCOME_INTERNAL, "the audit log in %s cannot be read: %s", source->invocation->dir,
+    return command_fail(source->invocation, OUTCOME_INTERNAL, "the ledger in %s cannot be read: %s", source->invocation->dir,
                         err_text(err));
 }
 

@@ -176,7 +176,7 @@ const struct command cmd_matter = {
         "`acknowledge` shows your colleagues that you have seen a matter, and who you are. An acknowledged matter stays in the\n"
         "list until it is resolved; only an alarm about a past event ends when it is acknowledged.\n"
         "If the policy file requires two persons (two_persons), the second person approves an action with `confirm` or rejects it\n"
-        "with `refuse`. The audit log names both persons.",
+        "with `refuse`. The ledger names both persons.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -166,7 +166,7 @@ const struct command cmd_neverblock = {
     .name = "never-block",
     .examples = examples,
     .forms = forms,
-    .summary = "manage the allowlist: names and addresses that no firewall, resolver or sensor gets",
+    .summary = "manage the never-block list: names and addresses that no firewall, resolver or sensor gets",
     .details =
         "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
         "`add` and `remove` change DIR/never-block.txt, with effect at all own nodes. '*.name' covers all names below it.\n"

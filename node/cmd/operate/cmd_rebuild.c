@@ -18,7 +18,7 @@ static void losses_put(struct buf *out, const struct rebuild_report *report) {
     count_put(out, report->items_lost,
               "objects at most: the node asks their authors, and a matter counts them until they are back");
     count_put(out, report->own_entries_lost, "entries of this node's own log: it signs nothing until a peer has sent them back");
-    count_put(out, report->ledger_rows_lost, "rows of the audit log, for good: `comity ledger verify` will report the gap");
+    count_put(out, report->ledger_rows_lost, "rows of the ledger, for good: `comity ledger verify` will report the gap");
     if (report->state_lost)
         buf_put_text(out,
                      "  some of this node's own state, which may be missing or older: erasures, suspensions, holds, own records,\n"

@@ -69,7 +69,7 @@ static enum outcome run(const struct invocation *invocation) {
     /* The policy names warninglist files, which the engine may not read. So this command builds the never-block list from them for
        the engine. */
     outcome = neverblock_make(invocation, NEVERBLOCK_RELOAD, NULL);
-    return outcome == OUTCOME_SUCCESS ? outcome : command_fail(invocation, outcome, "the previous allowlist stays in force");
+    return outcome == OUTCOME_SUCCESS ? outcome : command_fail(invocation, outcome, "the previous never-block list stays in force");
 }
 
 static const struct example examples[] = {
@@ -81,7 +81,7 @@ const struct command cmd_reload = {
     .name = "reload",
     .examples = examples,
     .forms = ONE_FORM("", ""),
-    .summary = "put a changed policy, hooks and allowlist in force, without a restart",
+    .summary = "put a changed policy, hooks and never-block list in force",
     .details = "The running node reads " DIR_POLICY ", " DIR_HOOKS
                " and never-block.txt again, from DIR or the folder of `run --config`.\n"
                "If one has an error, nothing changes and the exit code is 3. Links stay open. If the policy has changed, a\n"

@@ -343,7 +343,7 @@ static enum outcome run(const struct invocation *invocation) {
     }
     /* MISP's lists are JSON: they are read here, and not by the engine, which holds keys and store. */
     if (neverblock_make(invocation, NEVERBLOCK_START, NULL) != OUTCOME_SUCCESS)
-        (void)command_fail(invocation, OUTCOME_SUCCESS, "the node starts with the previous allowlist");
+        (void)command_fail(invocation, OUTCOME_SUCCESS, "the node starts with the previous never-block list");
     /* The processes get the whole path: they do not depend on where this one was started. */
     char *dir = realpath(invocation->dir, NULL);
     if (!dir || strlen(dir) >= COMMAND_DIR_MAX)

@@ -12,7 +12,7 @@ static void problems_say(const struct invocation *invocation, struct bytes probl
     while (problems.size > 0) {
         const uint8_t *end = memchr(problems.data, '\n', problems.size);
         size_t size = end ? (size_t)(end - problems.data) : problems.size;
-        (void)command_fail(invocation, OUTCOME_SUCCESS, "allowlist: %.*s", (int)size, (const char *)problems.data);
+        (void)command_fail(invocation, OUTCOME_SUCCESS, "never-block list: %.*s", (int)size, (const char *)problems.data);
         problems = end ? bytes_of(end + 1, problems.size - size - 1) : bytes_of(NULL, 0);
     }
 }
@@ -39,7 +39,7 @@ static enum outcome make(const struct invocation *invocation, const struct colle
     problems_say(invocation, bytes_of_buf(&problems.faults));
     buf_free(&problems.faults);
     buf_free(&problems.notes);
-    if (err != OK) return command_fail(invocation, command_outcome(err), "the allowlist cannot be made: %s", err_text(err));
+    if (err != OK) return command_fail(invocation, command_outcome(err), "the never-block list cannot be made: %s", err_text(err));
     return refused
                ? command_fail(invocation, OUTCOME_REFUSED, "the lists in force stay as they are: correct this, and reload again")
                : OUTCOME_SUCCESS;

@@ -87,7 +87,7 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {
     {"set", "PROPERTY=VALUE", "the right value, such as x_date_of_birth=1980-03-04; an empty value removes it; may be repeated"},
     {"tlp", "LABEL", "a stricter TLP label: each recipient gets it, or a recall if it may not have it"},
-    {"reason", "TEXT", "what was wrong, for the recipients; with show, the reason for looking, for the audit log"},
+    {"reason", "TEXT", "what was wrong, for the recipients; with show, the reason for looking, for the ledger"},
     {"own-source", "TEXT", "your own source for values that this node stores under a stricter label"},
     {"right", "DATA", "the right name and date, or value; without it, all that has the wrong data is recalled", "rest"},
     {"keep", "ID[,ID...]", "leave these as they are", "rest"},

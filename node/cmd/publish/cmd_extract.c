@@ -191,7 +191,8 @@ static enum outcome extract(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) {
         report.context = lists_load(invocation);
         if (!report.context)
-            command_fail(invocation, OUTCOME_SUCCESS, "note: without a node's allowlist (--dir) popular names are not left out");
+            command_fail(invocation, OUTCOME_SUCCESS,
+                         "note: without a node's never-block list (--dir) popular names are not left out");
         structure_tell(invocation, bytes_of_buf(&text));
         file_text_objects_label(&report.label, bytes_of_buf(&text));
         const enum err err = report_read(&report, bytes_of_buf(&text));
@@ -231,7 +232,7 @@ const struct command cmd_extract = {
     .summary = "list a report's indicators with their sentences, as a table to review and publish; exit 1 when there are none",
     .details =
         "FILE is text, HTML, a mail or mailbox, .docx, .xlsx or PDF, and may be packed.\n"
-        "The table omits values on the allowlist, addresses of private networks, references, links, file names, pieces of\n"
+        "The table omits values on the never-block list, addresses of private networks, references, links, file names, pieces of\n"
         "code, and fingerprints that are not file hashes (certificates, JA3); the last line counts them. If the report\n"
         "defangs some addresses or names (evil[.]example), the table also omits the plain ones in its sentences, and plain URLs.\n"
         "A label anywhere in the report, such as TLP:AMBER, covers all of it and goes into the column \"marking\".\n"

@@ -209,7 +209,7 @@ static const struct command_option options[] = {
     {"offset", "N", "pass over so many objects", "show"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id", "show"},
     {"reason", "TEXT", "the reason, which only the recipients can read", "recall"},
-    {"reason", "TEXT", "the reason for looking, for the audit log", "list, show"},
+    {"reason", "TEXT", "the reason for looking, for the ledger", "list, show"},
     {"erasure", NULL, "the law requires it, so the objects are erased from all other publications too", "recall"},
     {"dry-run", NULL, "count what would be recalled, and change nothing", "recall"},
     {0},

@@ -76,8 +76,8 @@ void neverblock_warning_end(struct neverblock_warning *neverblock_warning, const
         if (hit->count == 0) continue;
         (void)command_fail(
             invocation, OUTCOME_SUCCESS,
-            "warning: %s%s: allowlisted (on the never-block list %s), so no blocking export will contain %s (`comity never-block`)",
-            hit->value, more_of(more, hit), hit->list, hit->count > 1 ? "them" : "it");
+            "warning: %s%s: on the never-block list %s, so no blocking export will contain %s (`comity never-block`)", hit->value,
+            more_of(more, hit), hit->list, hit->count > 1 ? "them" : "it");
     }
     lists_free(neverblock_warning->lists);
     free(neverblock_warning);

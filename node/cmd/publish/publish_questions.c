@@ -19,7 +19,7 @@ bool publish_source_asked(const struct invocation *invocation, const struct publ
         stderr,
         "%" PRIu64
         " of them contain values that are stored here under a stricter label. If you have these values from a source of your own,\n"
-        "name it for the audit log, with each TLP:RED value that it has seen (empty: they are not published): ",
+        "name it for the ledger, with each TLP:RED value that it has seen (empty: they are not published): ",
         *task->sourceless);
     if (!fgets(out, AUDIENCE_SOURCE_BYTES + 1, stdin)) return false;
     out[strcspn(out, "\n")] = 0;

@@ -236,7 +236,7 @@ static void report_text(const struct work *work) {
                      work->held);
     for (size_t i = 0; i < work->stopped.count; i++) {
         log_escape(safe, sizeof safe, bytes_of_text(work->stopped.rows[i].list));
-        command_fail(invocation, OUTCOME_SUCCESS, "stopped %" PRIu64 ": on the allowlist %s [never-block]",
+        command_fail(invocation, OUTCOME_SUCCESS, "stopped %" PRIu64 ": on the never-block list %s [never-block]",
                      work->stopped.rows[i].count, safe);
     }
     for (int reason = EXPORT_FITS + 1; reason < EXPORT_REASON_COUNT; reason++) {

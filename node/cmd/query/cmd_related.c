@@ -169,7 +169,7 @@ const struct command cmd_related = {
     .summary = "print the values related to a value: strength, value, and the objects and values that link them",
     .details =
         "The command follows the addresses, names, certificates, hashes, malware and reports that stored objects have in common,\n"
-        "strongest link first. A value that few objects share is a strong link; a dynamic DNS name is a weak link. The audit log\n"
+        "strongest link first. A value that few objects share is a strong link; a dynamic DNS name is a weak link. The ledger\n"
         "records each look-up. A search that stops at its limit says so; if it has found nothing by then, it exits with 5.",
     .prints_json = true,
     .options = options,

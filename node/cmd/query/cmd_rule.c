@@ -181,10 +181,10 @@ static void protected_warn(const struct choice *choice) {
     for (uint32_t i = 0; i < choice->rows.count; i++) {
         const struct bytes row = row_take(&rows), id = document_string(row, "id"), values = document_string(row, "never_block");
         if (values.size > 0)
-            command_fail(
-                choice->invocation, OUTCOME_SUCCESS,
-                "warning: %.*s does more than alert, and names values on the allowlist: %.*s; `comity rule refuse` takes it back",
-                (int)id.size, (const char *)id.data, (int)values.size, (const char *)values.data);
+            command_fail(choice->invocation, OUTCOME_SUCCESS,
+                         "warning: %.*s does more than alert, and names values on the never-block list: %.*s; `comity rule refuse` "
+                         "takes it back",
+                         (int)id.size, (const char *)id.data, (int)values.size, (const char *)values.data);
     }
 }
 
@@ -245,7 +245,7 @@ const struct command cmd_rule = {
         "A partner's rule is code for your sensor. `comity export yara`, `sigma` and `suricata-rules` write it only once a person\n"
         "has released it, or if the policy names the partner under trust_rules. RULE is its name or its id. A decision holds at\n"
         "all nodes of the agency, for that text: a changed rule waits again. `refuse` also takes back a release, and overrides\n"
-        "trust. Trust does not cover Suricata rules that drop, reject or unset a flowbit; `list` and `show` name the allowlisted\n"
+        "trust. Trust does not cover Suricata rules that drop, reject or unset a flowbit; `list` and `show` name the never-block\n"
         "values in them. Rules that switch others off, include files or run scripts are never exported, whatever was decided.",
     .prints_json = true,
     .options = options,

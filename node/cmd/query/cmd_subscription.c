@@ -197,7 +197,7 @@ static const struct command_option options[] = {
     {"from", "start|now", "start with the stored objects, or only with new ones; now by default", "add"},
     {"limit", "N", "print at most N objects", "test"},
     {"to", "start|CURSOR", "resume after this cursor", "rewind"},
-    {"reason", "TEXT", "the reason, which the audit log records", "test"},
+    {"reason", "TEXT", "the reason, which the ledger records", "test"},
     {0},
 };
 

@@ -155,7 +155,7 @@ static const struct command_option options[] = {
     EXCEPTION_OPTION,
     {"verbose", NULL, "list all refusals, not just 20"},
     {"quiet", NULL, "print no notes"},
-    {"reason", "TEXT", "the reason, which the audit log records", "list, show, status"},
+    {"reason", "TEXT", "the reason, which the ledger records", "list, show, status"},
     {0},
 };
 

@@ -272,7 +272,7 @@ static const struct command_option options[] = {
     FILE_UNREAD_OPTION("send, answer"),
     {"copy", "NAME[,NAME...]", "agencies that receive a copy to read, such as this agency's own contact point", "send"},
     {"reason", "TEXT", "the reason, for the other side", "take, extend, answer, refuse, cancel"},
-    {"reason", "TEXT", "the reason, for the audit log", "list, show"},
+    {"reason", "TEXT", "the reason, for the ledger", "list, show"},
     {"by", "SPAN", "the additional time needed: 12h, 3d", "extend"},
     {"partly", NULL, "this is a partial answer, and more will follow", "answer"},
     {"tlp", "LABEL", "the request's TLP label, TLP:AMBER by default", "send"},

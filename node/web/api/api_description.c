@@ -191,7 +191,7 @@ static void parameters_put(struct describing *describing, const struct api_opera
         key = TEXT("Idempotency-Key", "A random text, such as a UUID. With it, a repeat acts once.",
                    "1b9d6bcd-bbfd-4b2d-9b5d-ab8dfbbd4bed", OPTIONAL, .least = 1, .most = API_KEY_BYTES_MAX),
         reason = TEXT("Comity-Reason",
-                      "For the audit log, where the policy says `reason_for_looking: yes`. Write it in UTF-8 or Latin-1, or "
+                      "For the ledger, where the policy says `reason_for_looking: yes`. Write it in UTF-8 or Latin-1, or "
                       "percent-encoded as in RFC 8187: `UTF-8''%C5%9Bledztwo`.",
                       "ticket 4711", OPTIONAL, .least = 1, .most = API_REASON_BYTES_MAX);
     json_out_key(&describing->json, "parameters");

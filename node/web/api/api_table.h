@@ -40,12 +40,13 @@ const char *api_label_word(uint64_t number); /* TLP:CLEAR to TLP:AMBER+STRICT */
     TEXT("author", "The agency that wrote it. Needed only if several have published this id.", AN_AGENCY, IN_QUERY,                \
          .most = NAME_BYTES, __VA_ARGS__)
 #define OWN_SOURCE(...)                                                                                                            \
-    TEXT("own_source", "Where else this agency got the values, if it also holds them as restricted. The audit log keeps it.",      \
+    TEXT("own_source", "Where else this agency got the values, if it also holds them as restricted. The ledger keeps it.",         \
          "our own sensor", OPTIONAL, .most = 399, __VA_ARGS__)
 /* For the answer of each operation that takes OWN_SOURCE. The flag outlasts a repeat, and the text does not. */
 #define WARNING                                                                                                                    \
-    FLAG("warned", "It was done, and `warning` has a remark, such as that a value is on an allowlist.", .engine = "warning"),      \
-        TEXT("warning", "That remark, for people.", "example.com: allowlisted (on the never-block list popular-names)", UNKEPT),   \
+    FLAG("warned", "It was done, and `warning` has a remark, such as that a value is on a never-block list.",                      \
+         .engine = "warning"),                                                                                                     \
+        TEXT("warning", "That remark, for people.", "example.com: on the never-block list popular-names", UNKEPT),                 \
         TEXT("freed", "Each restricted value that goes only by an own source, with its label and author.",                         \
              "evil.example (TLP:AMBER of bank.example)", MANY, UNKEPT)
 

@@ -102,12 +102,12 @@ def one_value(place):
 
 @story
 def own_things_and_files(place):
-    """The own fingerprint and allowlist are shown, and --out names the file that a command writes."""
+    """The own fingerprint and never-block list are shown, and --out names the file that a command writes."""
     a = place.alone("agency.a")
     check_equal(a("card", "show").out, a("card", "show", os.path.join(a.dir, "card")).out, "without a file, the own card is shown")
     a("never-block", "add", "mail.first.example", "--note", "our mail")
     check_equal(a("never-block", "show", "--json").values,
-                [{"entry": "mail.first.example", "block_anyway": False, "note": "our mail"}], "the allowlist's entries are shown")
+                [{"entry": "mail.first.example", "block_anyway": False, "note": "our mail"}], "the never-block list's entries are shown")
     a("case", "open", "heron")
     a("case", "add", "heron", "--value", "second.example")
     report = place.path("report.txt", b"The kit calls evil[.]example[.]ru every hour.\n")

@@ -178,7 +178,7 @@ def plain_answers(place):
           "get has no cursor")
     answers(cert, "ledger", "row", "sent 1 object (TLP:GREEN) to police.example", lines=60)
     answers(police, "ledger show --kind in", "row", "received 1 object from cert.example")
-    answers(police, "ledger verify", "The audit log is whole")
+    answers(police, "ledger verify", "The ledger is whole")
     check("seq: " in shown(police, "ledger --details"), "the numbers are there for whoever asks")
     for name, options, job in (("anna", "--job casework,warning", "casework,warning"), ("bert", "--role reader", "reading"),
                                ("cleo", "--role operator --may act", "custom")):

@@ -87,7 +87,7 @@ static enum outcome erase_foresee(const struct invocation *invocation, struct bu
 static enum outcome erase_run(const struct invocation *invocation) {
     const struct bytes reason = asked_text(command_value(invocation, "reason"));
     SCOPED struct buf outlook = {0};
-    if (reason.size == 0) return command_usage(invocation, "give a reason: --reason TEXT; the audit log records it");
+    if (reason.size == 0) return command_usage(invocation, "give a reason: --reason TEXT; the ledger records it");
     enum outcome outcome = consent_wanted(invocation) ? erase_foresee(invocation, &outlook) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = consent_ask(invocation, bytes_of_buf(&outlook), "Erase the case for good?");
     if (outcome != OUTCOME_SUCCESS) return outcome;
@@ -210,7 +210,7 @@ static const struct command_option options[] = {
     {"to", "NAME[,NAME...]", "the teams of other states, or the police", "send"},
     {"police", NULL, "hand the whole case over, with the victim's name; it needs --legal-basis", "send"},
     OWN_SOURCE_OPTION("send"),
-    {"exception", "GROUNDS", "hand it over without an agreement this once; the audit log records the grounds", "send"},
+    {"exception", "GROUNDS", "hand it over without an agreement this once; the ledger records the grounds", "send"},
     FILE_UNREAD_OPTION("send"),
     {"due", NULL, "only the open incidents of which a step is owed, by its deadline", "list"},
     {"quarter", "QUARTER", "the anonymous table of a quarter's incidents, such as 2027-Q1", "list"},
@@ -238,7 +238,7 @@ static const struct command_option options[] = {
     ENCODING_OPTION("add"),
     TABLE_OPTIONS,
     MARKING_OPTIONS,
-    {"reason", "TEXT", "the reason, which the audit log records", "erase, list, show, find, export"},
+    {"reason", "TEXT", "the reason, which the ledger records", "erase, list, show, find, export"},
     CONSENT_OPTION("erase, send"),
     {"out", "FILE", "another way to name the FILE to write", "export"},
     {"out", "FILE", "write the notice for a state without a node, which --for names", "send"},

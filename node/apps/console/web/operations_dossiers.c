@@ -84,7 +84,7 @@ static const struct api_field value_fields[] = {
          "Why, the deciding reason first: `reported`, `benign`, `never-block`, `expired`, `pap`, `quarantine` and others.",
          "reported", MANY, .engine = "verdict_reasons"),
     TEXT("detail", "The list or rule behind the deciding reason.", "popular-domains", OPTIONAL, .engine = "verdict_detail"),
-    TEXT("never_block", "The allowlist that has the value, even if nobody reports it.", "popular-domains", OPTIONAL),
+    TEXT("never_block", "The never-block list that has the value, even if nobody reports it.", "popular-domains", OPTIONAL),
     FOUND,
     AUTHORS,
     RECORD("dossiers", "Up to three.", lead, MANY),

@@ -188,7 +188,7 @@ static const struct command_option options[] = {
     {"internal", NULL, "keep it within this agency", "add, propose, dispute"},
     {"dry-run", NULL, "only say who would get it", "add, propose, dispute"},
     OWN_SOURCE_OPTION("add, propose, dispute, accept"),
-    {"reason", "TEXT", "why you look, for the audit log; or what was wrong, for the recipients", "list, accept"},
+    {"reason", "TEXT", "why you look, for the ledger; or what was wrong, for the recipients", "list, accept"},
     {"from", "NAME", "the author, if several agencies have an object with that id"},
     EXCEPTION_OPTION,
     {0},

@@ -78,7 +78,7 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"all", NULL, "all that `list` shows", "read"},
     {"details", NULL, "at a terminal, show all facts of each item, with the id that `read` takes", "list"},
-    {"reason", "TEXT", "why you look at the list; the audit log records it"},
+    {"reason", "TEXT", "why you look at the list; the ledger records it"},
     {0},
 };
 

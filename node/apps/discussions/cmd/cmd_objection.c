@@ -112,7 +112,7 @@ static const struct command_option options[] = {
     {"dry-run", NULL, "only say who would get it", "add"},
     {"from", "NAME", "the author, if several agencies have an object with that id", "add"},
     {"proposals", NULL, "answer the proposals for an object or publication, and not its objections", "accept, decline"},
-    {"reason", "TEXT", "why you look, for the audit log", "list"},
+    {"reason", "TEXT", "why you look, for the ledger", "list"},
     {"reason", "TEXT", "what was wrong, for the recipients", "accept"},
     {"reason", "TEXT", "why not, for the objector", "decline"},
     OWN_SOURCE_OPTION("add, accept, decline"),

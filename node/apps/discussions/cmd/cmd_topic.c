@@ -140,7 +140,7 @@ static const struct command_option options[] = {
     {"personal", NULL, "the topic has personal data; purpose, legal basis and retention are required", "start"},
     {"police-data", NULL, "the topic has police data: the same is required, and only police may receive it", "start"},
     OWN_SOURCE_OPTION("start, reply"),
-    {"reason", "TEXT", "why you look, for the audit log", "list, show"},
+    {"reason", "TEXT", "why you look, for the ledger", "list, show"},
     {"from", "NAME", "who started it, if several agencies have an object with that id", "show, reply"},
     {0},
 };

@@ -314,7 +314,7 @@ static const struct command_option options[] = {
     {"dry-run", NULL, "only count what would be offered to the group", "offer"},
     {"covert", NULL, "ask regularly without listing the case, so that the partner's questions cannot hit it", "deconflict"},
     {"wait", "SPAN", "how long to wait for the answers: 20s by default, 1m at most", "ask"},
-    {"reason", "TEXT", "the reason, which the audit log records", "ask, show, found, status, audit"},
+    {"reason", "TEXT", "the reason, which the ledger records", "ask, show, found, status, audit"},
     {"out", "FILE", "write the questions to FILE instead of standard output", "heard"},
     {0},
 };

@@ -21,7 +21,7 @@ static void gap_put(void *out, struct bytes row) {
         {"role", "about victims, recipients, internal references or credentials"},
         {"revoked", "revoked"},
         {"own-host", "about your own or your constituents' hosts"},
-        {"allowlisted", "on an allowlist"},
+        {"allowlisted", "on a never-block list"},
         {"unknown-victim", "of incidents whose organisation is not in the table of constituents"},
         {"restricted", "whose value you may not publish to this group"},
     };

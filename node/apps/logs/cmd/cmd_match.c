@@ -465,7 +465,7 @@ const struct command cmd_match = {
         "query,\n"
         "or only the host of a CONNECT), has another query, or can be read in two ways is marked as a possible hit.\n"
         "STIX observed data is matched against the whole patterns of indicators.\n"
-        "The age is that of the newest version. The audit log records the search and each value that was found.",
+        "The age is that of the newest version. The ledger records the search and each value that was found.",
     .prints_json = true,
     .options = options,
     .run = run,

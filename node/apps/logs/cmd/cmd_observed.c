@@ -96,7 +96,7 @@ static enum outcome start(const struct invocation *invocation) {
     const char *purpose = command_value(invocation, "purpose"), *days_text = command_value(invocation, "days");
     uint64_t days = DAYS_USUAL;
     if (!purpose || !*purpose || !pack_utf8_valid(bytes_of_text(purpose)))
-        return command_usage(invocation, "--purpose: state the purpose; the audit log records it");
+        return command_usage(invocation, "--purpose: state the purpose; the ledger records it");
     if (days_text && (!when_units_parse(&days, bytes_of_text(days_text), DAY_MS, DAYS_USUAL) || days == 0))
         return command_usage(invocation, "--days %s: give 1 to %d", days_text, DAYS_USUAL);
     return client_once(invocation, QUESTION(OBSERVED, ask_observed_start, bytes_of_text(purpose), days), NULL, 0);
@@ -127,7 +127,7 @@ static const struct command_form forms[] = {
 };
 
 static const struct command_option options[] = {
-    {"purpose", "TEXT", "the purpose, as approved by your data protection officer; the audit log records it", "start"},
+    {"purpose", "TEXT", "the purpose, as approved by your data protection officer; the ledger records it", "start"},
     {"days", "N", "how many days to remember values; 90 is the default and the maximum", "start"},
     {0},
 };
@@ -148,7 +148,7 @@ const struct command cmd_observed = {
         "`comity match --remember` submits the values. When an indicator arrives whose value was seen, the node reports when and\n"
         "roughly how often, as an open matter (`comity matter --kind seen`) that hooks also receive. The node stores no values,\n"
         "only the data needed to recognise them. Each day has its own key, which is destroyed together with that day's data.\n"
-        "This is data about your staff, so the audit log records the purpose, the days and each look-up. `stop` erases\n"
+        "This is data about your staff, so the ledger records the purpose, the days and each look-up. `stop` erases\n"
         "everything; `erase` erases single days.",
     .prints_json = true,
     .options = options,

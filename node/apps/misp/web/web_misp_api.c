@@ -244,7 +244,7 @@ static enum MHD_Result sighting_answer(struct web_request *request, const char *
              !found                ? "Could not add Sighting: no attribute matches"
              : search.reported > 0 ? "The sighting was reported to the author"
                                    : "The sighting was not passed on: nobody here confirmed the indicator, tell_sightings in the "
-                                     "policy does not name its author, or the value is on the allowlist");
+                                     "policy does not name its author, or the value is on the never-block list");
     json_out_object(&json);
     if (found) sighting_write(&json, first);
     json_out_keys(&json, KEY("message", message), KEY("reported", search.reported));

@@ -57,7 +57,7 @@ static const struct command_option options[] = {
     {"personal", NULL, "also send rows with accounts, as personal data; needs --purpose and --legal-basis", "send"},
     {"purpose", "NAMES", "purposes, comma-separated", "send"},
     {"legal-basis", "TEXT", "the legal basis", "send"},
-    {"exception", "GROUNDS", "send personal data without an agreement this once; the audit log records the grounds", "send"},
+    {"exception", "GROUNDS", "send personal data without an agreement this once; the ledger records the grounds", "send"},
     OWN_SOURCE_OPTION("send"),
     {"about", "ENTRY", "the rows in this network, AS, domain or country: 192.0.2.0/24, AS64496, example.org, AT", CHOOSING},
     {"search", "TEXT", "the rows that have this text in any column", CHOOSING},
@@ -73,7 +73,7 @@ static const struct command_option options[] = {
     {"before", "POSITION", "go on where an earlier list ended", "list"},
     {"from", "NAME", "the sender", "status, " CHOOSING},
     {"format", "FORMAT", "csv (the default), or intelmq for IntelMQ's events", "export"},
-    {"reason", "TEXT", "the reason for the query, which the audit log records", "list, status, rows, export, hosts, wave"},
+    {"reason", "TEXT", "the reason for the query, which the ledger records", "list, status, rows, export, hosts, wave"},
     {"accept", "CODE", "route by the claims that the review with this code has shown", "review"},
     {0},
 };

@@ -22,7 +22,7 @@ static void key_put(struct buf *out, const char *key) { pack_write_str(out, byte
 void ledger_row_put(struct engine *engine, struct store_batch *batch, enum disclosure_kind kind, struct buf *details,
                     const uint8_t salt[static DISCLOSURE_SALT_BYTES]) {
     if (details->failed)
-        engine_fail(engine, "out of memory for a row of the audit log");
+        engine_fail(engine, "out of memory for a row of the ledger");
     else
         store_batch_disclosure(batch, kind, engine_wall_ms(engine), salt, bytes_of_buf(details));
     buf_free(details);
@@ -190,7 +190,7 @@ void ledger_signed(struct engine *engine, const uint8_t *signature) {
     struct ledger *ledger = ledger_of(engine);
     ledger->asked = false;
     if (!signature) {
-        engine_notice(engine, "the end of the audit log could not be signed");
+        engine_notice(engine, "the end of the ledger could not be signed");
         ledger_ask_signed(engine, ERR_DENIED);
         return;
     }

@@ -44,7 +44,7 @@ void ledger_access_asked(struct engine *engine, struct client *client, uint8_t k
     if (!bytes_equal(key, value)) asked_put(look, kind, key);
     if (kind == OBSERVABLE_TEXT && name_split_birth(value, &words, &born) && name_read(&name, words))
         ledger_name_texts(&name, born, name_text_put, look);
-    if (look->asked.failed) engine_fail(engine, "out of memory for a row of the audit log");
+    if (look->asked.failed) engine_fail(engine, "out of memory for a row of the ledger");
 }
 
 static void details_put(struct buf *out, struct ledger_access *look, const struct ledger_asker *asker) {
@@ -66,7 +66,7 @@ void ledger_access_put(struct engine *engine, struct ledger_access *look, const 
     struct store_batch *batch = store_batch_new(engine->store);
     details_put(&details, look, asker);
     if (details.failed) {
-        engine_fail(engine, "out of memory for a row of the audit log");
+        engine_fail(engine, "out of memory for a row of the ledger");
         store_batch_free(batch);
     } else {
         store_batch_disclosure(batch, DISCLOSURE_LOOK, engine_wall_ms(engine), look->salt, bytes_of_buf(&details));

@@ -55,12 +55,12 @@ void ledger_check_block(struct ledger_check *check, uint64_t seq, const uint8_t 
 
 void ledger_check_head(struct ledger_check *check, const struct disclosure_head *head) {
     if (head->number == 0) {
-        fault(check, 0, "signature", "a signed end of the audit log cannot be read: it is damaged on disk");
+        fault(check, 0, "signature", "a signed end of the ledger cannot be read: it is damaged on disk");
         return;
     }
     enum err err = disclosure_head_verify(head, check->agency);
     if (err != OK) {
-        fault(check, head->number, "signature", "the signature over the audit log up to row %" PRIu64 " is not valid: %s",
+        fault(check, head->number, "signature", "the signature over the ledger up to row %" PRIu64 " is not valid: %s",
               head->number, err == ERR_NOT_FOUND ? "not made by a node of this agency" : err_text(err));
         return;
     }
@@ -96,8 +96,7 @@ void ledger_check_witness(struct ledger_check *check, uint64_t seq, const uint8_
         if (memcmp(expected, said, HASH_BYTES) == 0) return;
     }
     fault(check, check->head_count > 0 ? check->heads[check->head_count - 1].number : 0, "witness",
-          "entry %" PRIu64 " of this node's log, which partners hold, names an end that this audit log lacks: rows were removed",
-          seq);
+          "entry %" PRIu64 " of this node's log, which partners hold, names an end that this ledger lacks: rows were removed", seq);
 }
 
 /* --- rows --- */

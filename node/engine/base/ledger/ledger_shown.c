@@ -23,7 +23,7 @@ void ledger_shown(struct engine *engine, struct client *client, uint64_t cursor)
         ledger_access(engine, client, command);
     }
     buf_put_raw(&look->places, &cursor, sizeof cursor);
-    if (look->places.failed) engine_fail(engine, "out of memory for a row of the audit log");
+    if (look->places.failed) engine_fail(engine, "out of memory for a row of the ledger");
 }
 
 void ledger_shown_free(struct engine *engine) { hashtable_free(&ledger_of(engine)->listed); }

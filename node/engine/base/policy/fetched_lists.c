@@ -137,7 +137,7 @@ const char *fetched_list_refuses(const struct engine *engine, const struct clien
     const struct fetched_list *list = list_of_client(engine, client, to);
     if (!list) return "this fetch is over";
     if (list->wish.kind == FETCHER_REPORT) return "a fetched report names victims, and is never published";
-    if (list->wish.kind == FETCHER_NEVER_BLOCK) return "a fetched allowlist is never published";
+    if (list->wish.kind == FETCHER_NEVER_BLOCK) return "a fetched never-block list is never published";
     const bool granted = !ask->to_all && ask->recipients.count == 1 && bytes_equal_text(pack_read_str(&recipients), to) &&
                          ask->tlp == list->wish.tlp && ask->own_source.size == 0 && bytes_equal_text(ask->list, list->name);
     return granted ? NULL : "a fetch may publish only its own list, to the recipients and under the label that the operator named";

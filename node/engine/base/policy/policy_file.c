@@ -244,7 +244,7 @@ static bool never_block_whole(struct yaml_tree *tree, const struct yaml_node *ma
            yaml_tree_refuse(tree, map, "warninglists is missing; write the folder of the lists");
 }
 
-static YAML_TABLE(never_block_table, policy_warninglists, "setting of the allowlist", never_block_whole,
+static YAML_TABLE(never_block_table, policy_warninglists, "setting of the never-block list", never_block_whole,
                   {
                       TEXT("warninglists", folder, .problem = folder_problem, .such = "/usr/share/misp-warninglists/lists"),
                       SPREAD("refuse", .read = refuse_read, .write = refuse_write, .any = true),

@@ -56,7 +56,7 @@ uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, cons
     if (stopped > 0 && stopped == item->observable_count && verdict->allow) {
         verdict->allow = false;
         verdict->rule = "never-block";
-        snprintf(verdict->reason, sizeof verdict->reason, "all its values are on the allowlist: %.*s",
+        snprintf(verdict->reason, sizeof verdict->reason, "all its values are on the never-block list: %.*s",
                  (int)(text.size < 200 ? text.size : 200), text.failed ? "" : (const char *)text.data);
     }
     return count;
@@ -234,7 +234,7 @@ static void open_kept(struct engine *engine) {
     bool found;
     if (rows_get(engine->store, ROW_KEY(ROW_PARTNER_ADDRESSES), &kept, &found) != OK ||
         (found && partners_read(&neverblock->partners, bytes_of_buf(&kept)) != OK))
-        engine_notice(engine, "the partner addresses stored for the allowlist are damaged: the current addresses are used");
+        engine_notice(engine, "the partner addresses stored for the never-block list are damaged: the current addresses are used");
     enum err err = neverblock_file_read(&told, engine, NEVERBLOCK_TOLD);
     if (err != OK || !bytes_equal(lists_compact(told), lists_compact(neverblock->lists))) lists_changed(engine, told);
     lists_free(told);
@@ -243,7 +243,7 @@ static void open_kept(struct engine *engine) {
 
 void neverblock_fresh(struct engine *engine) {
     if (!neverblock_of(engine)->opened) open_kept(engine);
-    if (refresh(engine) != OK) engine_fail(engine, "out of memory for the allowlist");
+    if (refresh(engine) != OK) engine_fail(engine, "out of memory for the never-block list");
     partners_look(engine);
 }
 
@@ -256,7 +256,7 @@ static void anew_tell(struct engine *engine) {
     engine_settle(engine);
     neverblock_of(engine)->anew = false;
     engine_event(engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", policy_exit_name(POLICY_BLOCKING))),
-                 "the allowlist has changed for stored values: subscribers that block get all objects again");
+                 "the never-block list has changed for stored values: subscribers that block get all objects again");
 }
 
 void neverblock_pump(struct engine *engine) {
@@ -277,7 +277,7 @@ static void front_ends_tell(struct engine *engine, const struct matter_visitor *
     if (!neverblock_of(engine)->made || front_ends_find(neverblock_of(engine)->lists)) return;
     matter_id(&matter, MATTER_PROBLEM, "front-ends");
     matter_cause(&matter, "never-block.front-ends",
-                 "the allowlist lacks the shared front ends, so a report can block an address that many sites share. "
+                 "the never-block list lacks the shared front ends, so a report can block an address that many sites share. "
                  "If a reload does not find their list, install Comity again");
     matter_command(&matter, "comity never-block reload");
     visitor->visit(visitor->context, &matter);
@@ -290,7 +290,7 @@ void neverblock_matters(struct engine *engine, const struct matter_visitor *visi
     if (skipped->size == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "never-block");
     matter_cause(&matter, "never-block.skipped",
-                 "a part of the allowlist was skipped, and protects nothing until you correct it: %.*s", (int)skipped->size,
+                 "a part of the never-block list was skipped, and protects nothing until you correct it: %.*s", (int)skipped->size,
                  (const char *)skipped->data);
     matter_command(&matter, "comity never-block reload");
     visitor->visit(visitor->context, &matter);

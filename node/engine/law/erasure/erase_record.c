@@ -15,8 +15,7 @@ void erasing_record(struct erasing *erasing) {
     const enum err err =
         erase_holds_keep(erasing->engine, erasing->candidates, erasing->candidate_count, bytes_of_buf(&erasing->ids), &held);
     if (err != OK)
-        engine_notice(erasing->engine, "an erasure has left the audit log's searches: legal holds cannot be read: %s",
-                      err_text(err));
+        engine_notice(erasing->engine, "an erasure has left the ledger's searches: legal holds cannot be read: %s", err_text(err));
     if (err != OK || held) erasing->asked.rows = (struct schema_list){0};
     const struct schema_list numbers = erasing->asked.rows;
     SCOPED struct buf details = {0}, commitments = {0};

@@ -82,10 +82,9 @@ static void lacking_tell(struct engine *engine, const struct matter_visitor *vis
     if (visitor->now_ms < last_ms + WEEK_MS) return;
     moment_text(moment, last_ms);
     if (last_ms == 0)
-        matter_cause(
-            &matter, "backup.none",
-            "this node has no backup: a lost disk would take its cases, audit log and settings for good. Run `comity config "
-            "set backup.folder PATH` and restart the node, or set backup.other_means");
+        matter_cause(&matter, "backup.none",
+                     "this node has no backup: a lost disk would take its cases, ledger and settings for good. Run `comity config "
+                     "set backup.folder PATH` and restart the node, or set backup.other_means");
     else
         matter_cause(
             &matter, "backup.old",
@@ -111,7 +110,7 @@ static void leftovers_tell(const struct backup_report *made, const struct matter
     if (made->retired > 0) {
         matter_cause(&matter, "backup.retired",
                      "the backup folder has backups of revoked nodes (%" PRIu64 "). They keep what was erased since: drop them, "
-                     "unless you need an audit log from them",
+                     "unless you need a ledger from them",
                      made->retired);
         tell(visitor, &matter, "backup-retired");
     }

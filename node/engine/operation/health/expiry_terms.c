@@ -216,7 +216,7 @@ void expiry_never_block(const struct expiry_look *look) {
     if (!oldest || !expiry_near(look, 0, lists_date_ms(oldest) + LISTS_LIFE_MS, &matter)) return;
     matter_id(&matter, MATTER_PROBLEM, "never-block-old");
     matter_cause(&matter, "never-block.old",
-                 "the allowlist %s is of %s. It still applies, but lacks what has become important since: upgrade Comity, "
+                 "the never-block list %s is of %s. It still applies, but lacks what has become important since: upgrade Comity, "
                  "and renew popular-names.txt if the node's directory has one",
                  oldest->name, oldest->date);
     matter_command(&matter, "comity never-block list");

@@ -234,9 +234,8 @@ static void store_put(struct engine *engine, struct metrics *out) {
     metrics_put_histogram(out, &times);
     gauge(out, "comity_newest_cursor", "The number of the newest object.", last_cursor(engine));
     gauge(out, "comity_newest_object_timestamp_seconds", "When the newest object arrived.", added_us / 1000000);
-    gauge(out, "comity_ledger_rows", "Rows of the audit log.", rows);
-    gauge(out, "comity_ledger_rows_unsigned", "Audit log rows after the last signed head.",
-          rows - ledger_of(engine)->signed_number);
+    gauge(out, "comity_ledger_rows", "Rows of the ledger.", rows);
+    gauge(out, "comity_ledger_rows_unsigned", "Ledger rows after the last signed head.", rows - ledger_of(engine)->signed_number);
 }
 
 static void publishing_put(const struct engine *engine, struct metrics *out) {

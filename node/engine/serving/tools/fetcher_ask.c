@@ -208,7 +208,7 @@ static const char *wish_problem(const struct fetcher_wish *wish, struct bytes to
         return "partners get a MISP's events in this agency's name, so say with --org whose events those may be";
     if (wish->kind == FETCHER_REPORT && !bytes_begins(to, "group:") && !bytes_equal_text(to, LIST_SELF))
         return "--notify needs the group whose routing table chooses the recipients: --to group:NAME; or --to self";
-    if (wish->kind == FETCHER_NEVER_BLOCK && !origin.secure && !origin.loopback) return "an allowlist needs https://";
+    if (wish->kind == FETCHER_NEVER_BLOCK && !origin.secure && !origin.loopback) return "a never-block list needs https://";
     if (wish->every_ms < EVERY_MS_MIN && !origin.loopback) return "another machine is asked at most once a minute: raise --every";
     return wish->words.count > FETCHER_WORDS_MAX ? "it has too many options" : NULL;
 }

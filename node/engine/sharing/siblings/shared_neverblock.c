@@ -184,7 +184,7 @@ void shared_neverblock_work(struct engine *engine) {
     access_let_go(&lock);
     shared->next_ms = now_ms + (err == OK ? EVERY_MS : RETRY_MS);
     if (err == OK) shared->stamp = stamp;
-    if (err != OK) engine_notice(engine, "the allowlist cannot be shared with this agency's other nodes: %s", err_text(err));
+    if (err != OK) engine_notice(engine, "the never-block list cannot be shared with this agency's other nodes: %s", err_text(err));
     if (looking.in_own.count > SHARED_NEVERBLOCK_MAX)
         log_warn("only the first %d entries of " COLLECT_OWN " are shared with this agency's other nodes", SHARED_NEVERBLOCK_MAX);
     buf_free(&looking.own);

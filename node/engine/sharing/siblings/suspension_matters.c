@@ -201,7 +201,7 @@ static void deeds_tell(const struct engine *engine, const struct matter_visitor 
         matter_id(&matter, MATTER_TRUST, "deed-%s-%s-%s", theft->stolen, theft->here, hex);
         matter_cause(&matter, "theft.used",
                      "%s had rights from the stolen node %s, and used `%.*s` at this node. That is NOT taken back: check it in the "
-                     "audit log",
+                     "ledger",
                      row.origin.by, theft->stolen, (int)row.change.key.size, (const char *)row.change.key.data);
         matter_command(&matter, "comity ledger show --kind act");
         visitor->visit(visitor->context, &matter);

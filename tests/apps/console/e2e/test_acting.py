@@ -51,7 +51,7 @@ def share(page, node, police, energy, press):
     """Open, paste, tick, send. The preview, the result and the command line name the same recipients."""
     page.go("Share")
     page.fill("Values", "\n".join(VALUES + ["left.evil.example", "wiki.ours.example", HOSTILE]))
-    page.sees("What was read", "198.51.100.7", "refused", "One value is on an allowlist")
+    page.sees("What was read", "198.51.100.7", "refused", "One value is on a never-block list")
     page.click("Leave it out")
     page.sees("left out")
     page.click("left.evil.example", ".review")

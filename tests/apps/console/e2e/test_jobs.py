@@ -276,7 +276,7 @@ def log_in(page, name):
 def rights_and_logins(page, cert):
     Asker(cert).enter("bert", "analyst", "--may", "act")
     page.open(cert, "#ledger")
-    must(lambda: page.all("main table.entries"), 20, "an officer reads the audit log", page.text)
+    must(lambda: page.all("main table.entries"), 20, "an officer reads the ledger", page.text)
     cert("user", "change", "anna", "--role", "reader", "--may", "none")
     page.open(cert, "#ledger?kind=out")
     # The page says that there is no such page if one of its regular requests has told it of the demotion first.

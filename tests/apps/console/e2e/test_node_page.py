@@ -335,7 +335,7 @@ def officer_enters(page, node, name, *options):
 
 
 def officer_asks(page, node, police, second):
-    """The audit log's own fields find the same, by the object or by its value. Rita has only followed a link to it."""
+    """The ledger's own fields find the same, by the object or by its value. Rita has only followed a link to it."""
     officer_enters(page, node, "ida", "--may", "evidence")
     for label, text in (("Object", second), ("Value", "second.example")):
         page.go("Inbox")

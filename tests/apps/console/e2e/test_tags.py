@@ -32,7 +32,7 @@ def started(place, before=lambda node: None):
 
 
 def recalled(page, node, bank):
-    """She finds what to take out of another tool, and the audit log still knows who saw it."""
+    """She finds what to take out of another tool, and the ledger still knows who saw it."""
     bank("recall", "two.example", "--reason", "wrong")
     must(lambda: not node.finds("two.example"), 20, "a value is recalled")
     page.open(node, "#search?value=one.example%0Atwo.example")
@@ -42,7 +42,7 @@ def recalled(page, node, bank):
     page.driver.get("about:blank")
     page.enter(node, "olga", "supervision")
     page.open(node, "#ledger?value=two.example")
-    page.sees("anna saw objects in a list", "The audit log cannot know")
+    page.sees("anna saw objects in a list", "The ledger cannot know")
     page.judge("ledger-seen")
 
 

@@ -198,7 +198,7 @@ def any_column(page, cert, isp):
 
 
 def readers(page, isp):
-    """The audit log says in words that somebody read the rows."""
+    """The ledger says in words that somebody read the rows."""
     isp("user", "change", "ines", "--role", "officer")
     page.open(isp, "#ledger?kind=look")
     page.driver.refresh()

@@ -102,7 +102,7 @@ void hearers_record(const struct hearers *hearers, struct engine *engine, const 
         buf_put_format(&about, "%s %s", at == 0 ? " for" : ",", AGENCY(engine, hearers->agencies.data + at));
     buf_put_u8(&about, 0);
     if (about.failed)
-        engine_fail(engine, "out of memory for the audit log");
+        engine_fail(engine, "out of memory for the ledger");
     else
         ledger_act(engine, NULL, client, "comment readers", (const char *)about.data);
 }

@@ -75,7 +75,7 @@ void footprints_note(struct engine *engine, struct store_batch *batch, const str
     enum err err = footprint_write(&noting.footprint, &footprint);
     if (err == OK) term_note(&noting, (struct observable){.value = item->id});
     if (err == OK) err = values_each(item, term_note, &noting);
-    if (err != OK) engine_fail(engine, "a withdrawn object cannot be noted for the audit log: %s", err_text(err));
+    if (err != OK) engine_fail(engine, "a withdrawn object cannot be noted for the ledger: %s", err_text(err));
     buf_free(&noting.footprint);
 }
 
