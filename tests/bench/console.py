@@ -220,7 +220,7 @@ def seen(node, users, text):
     """What somebody sees who opens the console, and searches, while all that goes on."""
     if not webdriver:
         return
-    page = Browser()
+    page = Browser(whole=True)
     page.open(node)
     for name, content in users[-1].cookies.items():
         page.driver.execute_cdp_cmd("Network.setCookie",

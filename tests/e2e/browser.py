@@ -127,9 +127,12 @@ class Asker:
 
 
 class Browser:
-    """One Chromium with nobody logged in. What the pages did wrong is known at the end."""
+    """One Chromium with nobody logged in. What the pages did wrong is known at the end.
 
-    def __init__(self, width=1280, height=860):
+    It is the headless shell in one process: the same engine, for half the processor time. `whole` asks
+    for the browser that people use, as figures and pictures need it. That one also stands in where the shell is missing."""
+
+    def __init__(self, width=1280, height=860, whole=False):
         if webdriver is None or not shutil.which("chromedriver"):
             skip("python3-selenium and chromium-driver are not here: `make check-all` gets them")
         self.profile = tempfile.mkdtemp()
@@ -137,14 +140,18 @@ class Browser:
         self.mismatches = set()
         answers_check()  # before there is a browser to close
         options = webdriver.ChromeOptions()
-        for each in ("--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB",
+        for each in ("--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--lang=en-GB",
                      "--user-data-dir=" + self.profile,
                      "--disable-background-networking", "--disable-component-update", "--no-first-run",
                      "--force-device-scale-factor=1",
                      "--host-resolver-rules=MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
                      "--window-size=%d,%d" % (width, height)):
             options.add_argument(each)
-        options.binary_location = shutil.which("chromium")
+        shell = None if whole or PICTURES else shutil.which("chromium-headless-shell")
+        for each in ("--single-process", "--remote-debugging-pipe") if shell else ("--headless=new",):
+            options.add_argument(each)
+        options.binary_location = shell or shutil.which("chromium")
+        options.set_capability("browserName", "chrome-headless-shell" if shell else "chrome")
         options.set_capability("acceptInsecureCerts", True)
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         self.driver = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)

@@ -71,6 +71,7 @@ JUDGES = {
     unpack.Judge("prometheus", ("promtool",)): r"promtool",
     unpack.Judge("systemd", ("systemd-analyze", "systemd-sysusers", "systemd-tmpfiles")): r"systemd-analyze",
     unpack.Judge("chromium-driver", ("chromedriver", "chromium")): imported("selenium"),
+    unpack.Judge("chromium-headless-shell", ("chromium-headless-shell",)): imported("selenium"),
 }
 
 

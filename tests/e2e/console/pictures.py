@@ -22,7 +22,7 @@ def keep(page, name, height):
 
 
 def main(link):
-    page, console = Browser(), link.partition("#")[0]
+    page, console = Browser(whole=True), link.partition("#")[0]
     try:
         page.driver.execute_cdp_cmd("Emulation.setScrollbarsHidden", {"hidden": True})
         page.size(WIDTH)

@@ -192,7 +192,7 @@ def console(place):
     check_equal(node("group", "create", "nightfall", "--purpose", MARKUP + TURNED).code, 0, "and a group begins")
     must(lambda: node("matter", "list", "--kind", "request", "--json").value["matters"], 20, "the request waits")
 
-    page = Browser()
+    page = Browser(whole=True)
     try:
         link = node("user", "add", "olga", "--role", "operator", "--json").value["link"]
         page.driver.get(link)
