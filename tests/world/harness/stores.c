@@ -85,6 +85,19 @@ int fallocate64(int fd, int mode, off64_t offset, off64_t size) {
     return 0;
 }
 
+/* At each start RocksDB prints its options into its own log, and parses the file that it has just written of them. No code of ours
+   reads either, and they take a fifteenth of a story. These override its C++ functions; where the names differ, they are unused. */
+void options_dump(const void *options, void *logger) __asm__("_ZNK7rocksdb19ColumnFamilyOptions4DumpEPNS_6LoggerE");
+void options_dump(const void *, void *) {}
+
+#ifdef __x86_64__ /* here the place for a returned Status is the first argument */
+#define STATUS_BYTES 16
+void *options_verify(void *status) __asm__(
+    "_ZN7rocksdb20RocksDBOptionsParser28VerifyRocksDBOptionsFromFileERKNS_13ConfigOptionsERKNS_9DBOptionsERKSt6vectorINSt7__cxx11"
+    "12basic_stringIcSt11char_traitsIcESaIcEEESaISD_EERKS7_INS_19ColumnFamilyOptionsESaISI_EERKSD_PNS_10FileSystemE");
+void *options_verify(void *status) { return memset(status, 0, STATUS_BYTES); }
+#endif
+
 /* --- power cuts --- */
 
 /* Finds the newest write-ahead log of the node's store. Returns its length. */
