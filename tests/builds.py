@@ -19,6 +19,7 @@ SLOW = {
     "world/test_community", "world/siblings/test_memory", "world/test_publications", "world/siblings/test_restored",
     "world/siblings/test_agency_state", "world/test_years", "world/community/test_year", "world/test_markers",
     "world/apps/hits/test_asking", "world/community/test_large_roster", "world/apps/casework/test_incidents",
+    "world/acts/test_acts",
 }
 
 ONLY_PLAIN = {
@@ -71,8 +72,9 @@ PLAIN_STORIES = {
     "e2e/test_taxii": ["labels", "looking", "groups", "kept", "rare"],
 }
 
-# These run as so many processes, with `--shard K/N`. `make check` runs the last shard alone.
-SHARDS = {"world/test_histories": 12}
+# These run as so many processes, with `--shard K/N`. The shares of the sanitized runs get their shards in turn, so that no share
+# has a long test whole. `make check` runs the last shard alone.
+SHARDS = {"world/test_histories": 12, "world/test_markers": 4, "world/acts/test_acts": 4}
 
 # Every share of the sanitized runs (SAN_SHARE=K/N, which .ci/run sets) has the fuzzers' corpus and the unit tests, for they read
 # foreign bytes; but not those of the engine, which start a node for each case.
@@ -99,18 +101,18 @@ def quick(test):
     return test not in SLOW and (test.startswith(("unit/", "world/")) or test == "sim/simfast" or test in MAIN_STORIES)
 
 
-def in_share(test, share):
-    """Does this share (K, N) of the sanitized runs have the test? The N shares together have all."""
+def in_share(test, shard, share):
+    """Does this share (K, N) of the sanitized runs have this shard of the test, counted from 0? The N shares together have all."""
     always = test.startswith(ALWAYS_SANITIZED) and not test.startswith(NO_PARSERS)
-    return always or zlib.crc32(test.encode()) % share[1] == share[0] - 1
+    return always or (zlib.crc32(test.encode()) + shard) % share[1] == share[0] - 1
 
 
-def of(test, share=(1, 1)):
-    """The runs of a test in `make check-all`: for each, the build and the arguments. Outside the share, on the plain build."""
-    if not in_share(test, share):
+def of(test, shard, share):
+    """The runs of a shard in `make check-all`: for each, the build and the arguments. Outside the share, on the plain build."""
+    if not in_share(test, shard, share):
         return [(PLAIN, [])]
     runs = []
-    if quick(test) or test in SLOW | ONLY_PLAIN | BOTH:
+    if quick(test) or test in ONLY_PLAIN | BOTH:
         runs.append((PLAIN, []))
     elif test in PLAIN_STORIES:
         runs.append((PLAIN, ["--only"] + PLAIN_STORIES[test]))

@@ -13,6 +13,7 @@
        HISTORY_TWINS=1            runs the acts with and without hindered nodes, and compares the ends (histories/twins.c)
        HISTORY_TWICE=1            runs each history twice, and compares all messages */
 #include "node/base/dir.h"
+#include "tests/world/helpers/shards.h"
 #include "tests/world/histories/known.h"
 #include "tests/world/histories/outcome.h"
 
@@ -207,17 +208,6 @@ static int end(void **state) {
     return 0;
 }
 
-/* Keeps the tests of the shard "K/N", and returns their number; 0 if that is no shard. */
-static size_t shard_keep(struct CMUnitTest *tests, size_t count, const char *shard) {
-    char *rest;
-    const unsigned long number = strtoul(shard, &rest, 10);
-    const unsigned long shards = *rest == '/' ? strtoul(rest + 1, NULL, 10) : 0;
-    size_t kept = 0;
-    if (number == 0 || number > shards) return 0;
-    for (size_t i = number - 1; i < count; i += shards) tests[kept++] = tests[i];
-    return kept;
-}
-
 int main(int argc, char **argv) {
     static struct known rows[5 * KNOWN_MAX];
     static struct CMUnitTest tests[5 * KNOWN_MAX + 3] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds),
@@ -232,9 +222,5 @@ int main(int argc, char **argv) {
     for (size_t i = 0; i < allowed_count; i++) rows[count++] = allowed_histories[i];
     for (size_t i = 0; i < count; i++)
         tests[3 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
-    count += 3;
-    if (argc > 1) count = argc == 3 && strcmp(argv[1], "--shard") == 0 ? shard_keep(tests, count, argv[2]) : 0;
-    if (count > 0) return _cmocka_run_group_tests("histories", tests, count, begin, end);
-    (void)fprintf(stderr, "usage: %s [--shard K/N], where K is 1 to N\n", argv[0]);
-    return 2;
+    return _cmocka_run_group_tests("histories", tests, shards_choose(tests, count + 3, argc, argv), begin, end);
 }

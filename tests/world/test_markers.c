@@ -9,6 +9,7 @@
    The requests and their fields come from the table of requests, so a new one is tested as soon as it has a row. If the node
    refuses the body that the test guesses, the test fails, and markers/samples.c needs a line. markers/markers.h describes the
    scene. */
+#include "tests/world/helpers/shards.h"
 #include "tests/world/markers/markers.h"
 
 #include <setjmp.h>
@@ -82,7 +83,7 @@ static void pairs_of_acts(void **state) {
 
 static void open_cells_are_open(void **state) {
     (void)state;
-    if (tests_run < 4 + ENDINGS) skip();
+    if (open_cells[0] && tests_run < 4 + ENDINGS) skip();
     faults_of_closed_cells();
     assert_int_equal(faults_taken(), 0);
 }
@@ -94,6 +95,7 @@ int main(int count, char **arguments) {
     for (size_t i = 0; i < ENDINGS; i++)
         tests[2 + i] =
             (struct CMUnitTest){ending_names[i], after_ending, NULL, world_teardown, (void *)(uintptr_t)&ending_names[i]};
-    if (count > 1) cmocka_set_test_filter(arguments[1]);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    /* Only a process that has run every part can tell that a known leak is gone, so while there is one, each shard runs all. */
+    if (open_cells[0] && count == 3) count = 1;
+    return _cmocka_run_group_tests("markers", tests, shards_choose(tests, countof(tests), count, arguments), nullptr, nullptr);
 }

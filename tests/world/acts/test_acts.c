@@ -3,6 +3,7 @@
 #include "node/apps/discussions/requests.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
+#include "tests/world/helpers/shards.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/restoring.h"
@@ -51,12 +52,12 @@ static size_t held(struct world *world, size_t reader) {
     return objects + count_of(world_said(world), "infected-system");
 }
 
-/* Two files: one in three parts, which fill more than a block, and one in one. The large one is no text, for the
-   nodes would read that anew in each round. */
+/* Two files: one in three parts, which fill more than a block, and one in one. The large one has control characters, or the
+   nodes would take it for a text in an old encoding and index its words. */
 static const char *attachments(struct world *world) {
     static char large[300 * 1024], options[2 * WORLD_DIR_BYTES + 80];
     uint32_t state = 7;
-    for (size_t i = 0; i + 1 < sizeof large; i++) large[i] = (char)(0x80 | (state = state * 1664525 + 1013904223) >> 16);
+    for (size_t i = 0; i + 1 < sizeof large; i++) large[i] = (char)(1 + ((state = state * 1664525 + 1013904223) >> 16) % 255);
     const int at = snprintf(options, sizeof options, "--attach %s ", world_file(world, "dump.bin", large));
     snprintf(options + at, sizeof options - (size_t)at, "--attach %s", world_file(world, "note.txt", "a short note"));
     return options;
@@ -232,7 +233,7 @@ static void test_a_form_that_is_sent_twice_acts_once(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {
+    struct CMUnitTest tests[] = {
         world_test(test_a_crash_at_any_write),
         world_test(test_a_restored_node),
         world_test(test_an_added_node),
@@ -240,6 +241,5 @@ int main(int count, char **words) {
         world_test(test_after_a_refused_file_nothing_has_left),
         world_test(test_a_form_that_is_sent_twice_acts_once),
     };
-    if (count > 1) cmocka_set_test_filter(words[1]);
-    return cmocka_run_group_tests(tests, NULL, NULL);
+    return _cmocka_run_group_tests("acts", tests, shards_choose(tests, countof(tests), count, words), nullptr, nullptr);
 }
