@@ -246,11 +246,13 @@ $(B)/comity-sink: $(call objects,$(SINK_SOURCES)) $(CORE_ARCHIVES)
 
 # Hundreds of programs of the same archives: gold links them in a third of the time.
 $(B)/tests/%: ALL_LDFLAGS += $(if $(shell command -v ld.gold),-fuse-ld=gold)
+# Line numbers are a third of such a program and of its link's time. Only the sanitizers and DEBUG_INFO=-g need them.
+WITHOUT_LINES = $(if $(SAN)$(filter-out -g1,$(DEBUG_INFO)),,-Wl$(,)-S)
 
 # A unit test may use all three layers; the linker takes what it needs.
 $(B)/helpers.a: $(TEST_HELPERS)
 $(UNIT_TESTS): %: %.o $(B)/helpers.a $(ARCHIVES)
-	$(Q)$(CC) $(ALL_LDFLAGS) $< $(STAND_IN) $(B)/helpers.a $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
+	$(Q)$(CC) $(ALL_LDFLAGS) $(WITHOUT_LINES) $< $(STAND_IN) $(B)/helpers.a $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 
 # Every table of fields is tested and fuzzed: their list is made from the sources, and replaced only when it changes.
 SCHEMAS_FOUND = build/generated/tests/unit/schemas_found.h
@@ -311,7 +313,7 @@ $(B)/tests/world/test_markers: $(call objects,$(wildcard tests/world/markers/*.c
 $(B)/tests/world/test_remedies: $(call objects,$(wildcard tests/world/remedies/*.c))
 $(B)/tests/world/test_histories: $(call objects,$(wildcard tests/world/histories/*.c))
 $(WORLD_TESTS) $(B)/tests/world/year/year: %: %.o $(WORLD_PARTS) $(B)/tests/sim/real.o $(ARCHIVES)
-	$(Q)$(CC) $(ALL_LDFLAGS) $(WORLD_WRAPS) $(SIM_KNOWN) $(filter %.o,$^) $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
+	$(Q)$(CC) $(ALL_LDFLAGS) $(WITHOUT_LINES) $(WORLD_WRAPS) $(SIM_KNOWN) $(filter %.o,$^) $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 # What a node keeps for keys and epochs after a year in virtual time.
 year: $(B)/tests/world/year/year
 	@$<
@@ -361,9 +363,9 @@ JOBS ?= $(shell nproc)
 RUN  = tests/run.py $(if $(filter check-all,$@),--all) $(if $(SAN),--build build-san) $(if $(SAN_SHARE),--share $(SAN_SHARE)) $(FILTER)
 STEP = tests/tools/costs.py
 check check-all:
-	@$(STEP) "get packages" $(RUN) --provide
-	@programs=$$($(RUN) --programs build) && $(STEP) "build" $(MAKE) --no-print-directory SAN= programs PROGRAMS="$$programs"
-	@programs=$$($(RUN) --programs build-san) && $(STEP) "build (sanitized)" $(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$programs"
+	@$(STEP) downloads "get packages" $(RUN) --provide
+	@programs=$$($(RUN) --programs build) && $(STEP) builds "build" $(MAKE) --no-print-directory SAN= programs PROGRAMS="$$programs"
+	@programs=$$($(RUN) --programs build-san) && $(STEP) builds "build (sanitized)" $(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$programs"
 	@$(RUN) --jobs $(JOBS) $(if $(RESULTS),--results $(RESULTS))
 
 # Stories and the tests of the network process are left out: a sandboxed process may not write its counters. The table comes even if a test failed.

@@ -34,6 +34,7 @@ PLAN = re.compile(r"^\s*1\.\.(\d+)\b")
 SKIP = re.compile(r"#\s*SKIP", re.IGNORECASE)
 # A test may also leave out a part of a case, and say so on a line of its own.
 LEFT_OUT = re.compile(r"^(?!ok ).*\b(skipped|not installed|not here)\b", re.MULTILINE)
+BROWSER = re.compile(r"\b(Browser|Desks)\(")
 # These skip only for known faults, which a second run would meet again.
 SKIP_FAULTS = {"test_histories"}
 KEPT = ("passed", "failed", "skipped", "used", "whole")
@@ -41,7 +42,7 @@ PRINTING = threading.Lock()
 SHOWN = 120  # lines of a failed test's output
 
 # Stories that take longest by the clock, and world and unit tests that compute longest.
-LONG = {"test_old_stories", "test_histories",
+LONG = {"test_old_stories", "test_histories", "test_markers", "test_acts", "test_years", "test_stored", "test_fraud", "test_casework",
         "test_hook_files", "test_hostile", "test_groups", "test_versions", "test_links", "test_doors", "test_hooks", "test_live", "test_permits",
         "test_backup", "test_delivery", "test_nodes", "test_recall", "test_mesh", "test_owed", "test_package", "test_roots", "test_taxii",
         "test_opensearch", "test_jetstream", "test_agency_state", "test_restored", "test_shared_group_seeds", "test_seeds", "test_store_faults", "test_exchange", "test_matters"}
@@ -66,6 +67,18 @@ class Test:
     @property
     def title(self):
         return "%-5s %s%s" % (self.suite, self.name, " (sanitized)" if self.sanitized else "")
+
+    @property
+    def kind(self):
+        """Its row in the table of costs."""
+        if self.sanitized:
+            return "sanitized"
+        if self.suite == "e2e":
+            with open(self.words[-1], encoding="utf-8") as file:
+                return "browser" if BROWSER.search(file.read()) else "stories"
+        if self.name == "test_histories":
+            return "histories"
+        return {"tidy": "linters", "sim": "simulator", "fuzz": "unit"}.get(self.suite, self.suite)
 
     @property
     def stem(self):
@@ -131,9 +144,9 @@ def chosen(options):
         test = suite + "/" + name
         wanted = any(each in name for each in options.filters) if options.filters else options.all or builds.quick(test)
         if wanted and suite in options.suite.split(",") and test not in options.without.split(","):
-            runs = builds.of(test, options.share) if options.all and not options.build else [(options.build or builds.PLAIN, [])]
-            shards = builds.shards(test, options.all or options.filters)
-            tests += [Test(suite, name, build, arguments + shard) for build, arguments in runs for shard in shards]
+            for at, shard in enumerate(builds.shards(test, options.all or options.filters)):
+                runs = builds.of(test, at, options.share) if options.all and not options.build else [(options.build or builds.PLAIN, [])]
+                tests += [Test(suite, name, build, arguments + shard) for build, arguments in runs]
     return tests
 
 
@@ -311,7 +324,7 @@ def failures(test):
 
 def report(test):
     with PRINTING:
-        costs.add(test.title, test.used, test.took)
+        costs.add(test.kind, test.title, test.used, test.took)
         print("%-7s %-56s %4d passed%s%s  %.1f s, computed %.1f s" % (
             "FAILED" if test.failed else "ok", test, test.passed,
             ", %d failed" % test.failed if test.failed else "", ", %d skipped" % test.skipped if test.skipped else "", test.took, test.used))

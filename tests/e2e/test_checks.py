@@ -84,6 +84,23 @@ def shares(place):
     check(whole <= set().union(*parts) and not any(whole <= part for part in parts), "only the shares together make all runs")
     parsers = {line for line in whole if "(sanitized)" in line and (line.startswith("fuzz") or "node/formats/" in line)}
     check(parsers and all(parsers <= part for part in parts), "each has the parsers and the corpus under the sanitizers")
+    for name in ("test_markers", "acts/test_acts"):
+        dealt = [sum(" %s (sanitized)" % name in line for line in runs("--share", "%d/4" % number, name)) for number in range(1, 5)]
+        check_equal(dealt, [1] * 4, "each of four shares has one shard of " + name)
+
+
+@story
+def costs(place):
+    """The table of costs accounts for a run's whole time, and sums the shards of a test."""
+    rows = "90\t95\thistories\tshards\n30\t31\thistories\tshards\n"
+    environment = dict(os.environ, COMITY_COSTS=place.path("costs", rows))
+    tool = os.path.join(ROOT, "tests", "tools", "costs.py")
+    check_equal(subprocess.run([tool, "builds", "a step", "false"], env=environment, check=False).returncode, 1, "a step can fail")
+    said = subprocess.run([tool, "600"], env=environment, stdout=subprocess.PIPE, text=True, check=True).stdout
+    kinds, steps = (part.splitlines()[2:] for part in said.split("==")[1:])
+    check(abs(sum(float(line.split()[2]) for line in kinds) - 10) < 0.2, "the kinds' minutes make the run's", said)
+    check_equal([line.split()[0] for line in kinds if line.endswith("histories")], ["120"], "a kind has its seconds", said)
+    check_equal(steps[0].split(), ["120", "s", "126", "s", "shards"], "the costliest step comes first", said)
 
 
 @story
