@@ -198,7 +198,7 @@ build/generated/node/apps/console/languages.json.gz: $(LANGUAGES) node/languages
 	    sed 's/.*/{&}/' | gzip -9n >$@
 build/generated/%.gz: %
 	@mkdir -p $(@D)
-	$(Q)zopfli --i1 -c $< >$@
+	$(Q)zopfli -c $< >$@
 
 $(B)/crypto.a: $(call objects,$(CRYPTO_SOURCES))
 $(B)/gossip.a: $(call objects,$(GOSSIP_SOURCES))
