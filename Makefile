@@ -196,6 +196,10 @@ build/generated/node/apps/console/languages.json.gz: $(LANGUAGES) node/languages
 	@mkdir -p $(@D)
 	$(Q)grep -Ho '"language\.name": *"[^"]*"' $(LANGUAGES) | sed 's,.*/\(.*\)\.json:"language\.name","\1",' | paste -s -d , | \
 	    sed 's/.*/{&}/' | gzip -9n >$@
+# A catalogue goes without the blanks around its keys.
+build/generated/node/languages/%.gz: node/languages/%
+	@mkdir -p $(@D)
+	$(Q)sed 's/^ *\("[^"]*":\) */\1/' $< >$(@:.gz=) && zopfli $(@:.gz=)
 build/generated/%.gz: %
 	@mkdir -p $(@D)
 	$(Q)zopfli -c $< >$@

@@ -24,7 +24,7 @@ from nodes import Node, Pair, wait_until
 from questions_all import DOMAIN, member_set
 
 TURN_MS_MAX, PING_S, CALM_S, CALM_SHARE, BUSY_SHARE, ANSWER_S = 50, 0.005, 0.2, 0.15, 0.7, 60
-HELD, COUNTS, TEXT_BYTES, SHOWN = 30_000, (10_000, 4096, 1000, 256, 32, 1), 1000, 24
+HELD, COUNTS, TEXT_BYTES, SHOWN = 30_000, (10_000, 4096, 1000, 256, 32, 1), 1000, 6
 GROUP, CASE = "net", "K-1"
 # They make the node call a server, or end what the others need.
 UNASKED = ("fetch ", "invite", "join", "trust suspend", "group leave", "group remove", "group close", "case close", "case erase")

@@ -3,6 +3,7 @@
 something else."""
 import glob
 import gzip
+import json
 import os
 import sys
 
@@ -236,8 +237,9 @@ def small(place):
         asker.connection.request("GET", "/console/" + name, headers={"Accept-Encoding": "gzip"})
         response = asker.connection.getresponse()
         data = response.read()
+        read = json.loads if name.endswith(".json") else bytes
         with open(path, "rb") as file:
-            check(response.status == 200 and gzip.decompress(data) == file.read(), "%s is served as it stands" % name,
+            check(response.status == 200 and read(gzip.decompress(data)) == read(file.read()), "%s is served as it stands" % name,
                   response.status)
         asker.connection.request("GET", "/console/" + name, headers={"If-None-Match": response.getheader("ETag")})
         again = asker.connection.getresponse()
