@@ -107,7 +107,7 @@ def own_things_and_files(place):
     check_equal(a("card", "show").out, a("card", "show", os.path.join(a.dir, "card")).out, "without a file, the own card is shown")
     a("never-block", "add", "mail.first.example", "--note", "our mail")
     check_equal(a("never-block", "show", "--json").values,
-                [{"entry": "mail.first.example", "block_anyway": False, "note": "our mail"}], "the never-block list's entries are shown")
+                [{"entry": "mail.first.example", "block_anyway": False, "note": "our mail"}], "the entries are shown")
     a("case", "open", "heron")
     a("case", "add", "heron", "--value", "second.example")
     report = place.path("report.txt", b"The kit calls evil[.]example[.]ru every hour.\n")
