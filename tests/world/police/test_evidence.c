@@ -258,8 +258,8 @@ static void test_answer(void **unused) {
     const char *said = contents(path);
     assert_non_null(strstr(said, "<td><mark>Jan de Vries</mark> <small>withhold? its label"));
     assert_non_null(strstr(said, "seen at &lt;b&gt;Lyon&lt;/b&gt;"));
-    assert_non_null(strstr(said, "<td>investigation\n"));
-    assert_non_null(strstr(said, "<td>order-1\n"));
+    assert_non_null(strstr(said, "<td><mark>investigation</mark>"));
+    assert_non_null(strstr(said, "<td><mark>order-1</mark>"));
     assert_non_null(strstr(said, "<td>2099-01-01\n"));
     assert_non_null(strstr(said, "<mark>b, c</mark>"));
     assert_null(strstr(said, "No data about you"));

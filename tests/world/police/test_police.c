@@ -109,6 +109,38 @@ static const char *table_publish(struct world *world) {
     return id;
 }
 
+/* The copy of a case's record that went to a partner, and a wanted alert, tell the suspect as much as the record does. */
+static void test_letter_marks_what_tells_of_a_case(void **state) {
+    (void)state;
+    struct world *world = agencies_open();
+    const char *person = police_person(world, RECORD, LATIN, "1980-03-04", "");
+    char letter[300];
+    snprintf(letter, sizeof letter, "%s/../letter.html", world_dir(world, A));
+    world_must(world, A, "case open Lark " GROUNDS);
+    world_must(world, A, "case add Lark %s --personal", person);
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS, person);
+    world_must(world, A, "alert send --kind wanted --about '" LATIN " 1980-03-04' --text Armed --tlp amber --to b " GROUNDS);
+    world_run(world, 10 * SECOND);
+    world_must(world, A, "ledger subject '" LATIN " 1980-03-04' --answer %s", letter);
+    const char *text = strstr(police_read(letter), "<h2>1.");
+    assert_true(strstr(text, "<h2>3.") && strstr(text, "<mark>Armed") && strstr(text, "<mark>order 7"));
+    assert_true(!strstr(text, "<td>" LATIN) && !strstr(text, "<td>investigation") && !strstr(text, "<td>order 7"));
+    world_close(world);
+}
+
+/* A case's list tells namesakes apart: by the date of birth, and by each number once. */
+static void test_list_has_date_and_numbers(void **state) {
+    (void)state;
+    struct world *world = agencies_open();
+    world_must(world, A, "case open Lark " GROUNDS);
+    world_must(
+        world, A, "case add Lark %s --personal",
+        world_file(world, "suspects.csv", "name,date of birth,phone,plate\n" LATIN ",1980-03-04,+43 660 555 0123,W 12345 X\n"));
+    world_must(world, A, "case show Lark --json");
+    assert_string_equal(police_string(world, "particulars"), "1980-03-04, +436605550123, W12345X");
+    world_close(world);
+}
+
 /* Such a record has its name and its numbers in two places each. */
 static void test_correction_leaves_no_wrong_value(void **state) {
     (void)state;
@@ -323,6 +355,8 @@ static void test_agreement_bounds_hits(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_one_suspect),
+                                       world_test(test_letter_marks_what_tells_of_a_case),
+                                       world_test(test_list_has_date_and_numbers),
                                        world_test(test_correction_leaves_no_wrong_value),
                                        world_test(test_citizen_gives_the_date),
                                        world_test(test_request_shows_stored_persons),

@@ -1,5 +1,6 @@
 #include "node/engine/holdings/own_records/record_show.h"
 
+#include "node/base/fields.h"
 #include "node/engine/holdings/own_records/case_keys.h"
 #include "node/engine/holdings/own_records/case_notes.h"
 #include "node/engine/holdings/own_records/case_subject.h"
@@ -16,6 +17,7 @@
 #include "node/formats/stix/roles.h"
 #include "node/formats/stix/title.h"
 #include "node/formats/stix/value_kind.h"
+#include "node/formats/text/blanks.h"
 #include "node/formats/text/date.h"
 
 #include <stdlib.h>
@@ -53,14 +55,29 @@ void status_shown_free(struct status_shown *shown) {
     buf_free(&shown->words);
 }
 
-/* Lists a person's date of birth and first identifiers, which tell namesakes apart. */
+/* A person's date of birth and first identifiers, which tell namesakes apart. */
+struct particulars {
+    char born[DATE_BIRTH_BYTES];
+    struct buf identifiers;
+};
+
+/* The date comes last, and a record may have an identifier in two places. */
 static void particular_add(void *context, const struct particular *particular) {
-    struct buf *out = context;
-    char date[DATE_BIRTH_BYTES];
-    const bool dated = particular->kind == PARTICULAR_PERSON && particular->born != 0 && out->size == 0;
-    if (out->size > PARTICULARS_BYTES || (!dated && particular->kind != PARTICULAR_IDENTIFIER)) return;
-    buf_put_format(out, "%s%s", out->size > 0 ? ", " : "",
-                   dated ? date_birth_text(date, particular->born) : particular->identifier.value);
+    struct particulars *found = context;
+    if (particular->kind == PARTICULAR_PERSON && particular->born != 0 && !found->born[0])
+        (void)date_birth_text(found->born, particular->born);
+    if (particular->kind != PARTICULAR_IDENTIFIER || found->identifiers.size > PARTICULARS_BYTES) return;
+    for (struct bytes rest = bytes_of_buf(&found->identifiers); rest.size > 0;)
+        if (bytes_equal_text(blanks_off(fields_split(&rest, ',')), particular->identifier.value)) return;
+    buf_put_format(&found->identifiers, "%s%s", found->identifiers.size > 0 ? ", " : "", particular->identifier.value);
+}
+
+static void particulars_put(struct buf *out, const struct item *item) {
+    struct particulars found = {0};
+    out->failed |= !particulars_of_item(item, particular_add, &found) || found.identifiers.failed;
+    buf_put_format(out, "%s%s", found.born, found.born[0] && found.identifiers.size > 0 ? ", " : "");
+    buf_put(out, bytes_of_buf(&found.identifiers));
+    buf_free(&found.identifiers);
 }
 
 void own_record_row_put(struct buf *out, const struct sight *sight, const struct case_row *row, const struct own_record *record,
@@ -76,8 +93,7 @@ void own_record_row_put(struct buf *out, const struct sight *sight, const struct
     roles_text(&role, role_bits);
     roles_rows(&roles, role_bits);
     const char *value_kind = value_kind_of_item(item);
-    if (!whole && bytes_equal_text(item->type, "identity"))
-        particulars.failed |= !particulars_of_item(item, particular_add, &particulars);
+    if (!whole && bytes_equal_text(item->type, "identity")) particulars_put(&particulars, item);
     document_map(
         out, STATUS_KEYS(&status), KEY("case", record->file.name), KEY("changed_ms", row->changed_ms),
         KEY("conditions", bytes_of_buf(&conditions)), KEY("id", item->id),

@@ -169,6 +169,13 @@ static void words_put(struct letter *letter, const struct item *item) {
 
 /* --- one object --- */
 
+/* Is the object a case's record, or the copy of one that went to partners? */
+static bool is_of_case(const struct findings *findings, const struct subject_object *held) {
+    for (const struct subject_object *one = findings->held; one < findings->held + findings->count; one++)
+        if (one->own_record && one->thing == held->thing) return true;
+    return false;
+}
+
 static const char *reason_of(const struct letter *letter, const struct subject_object *held, const struct item *item,
                              const struct marks *marks) {
     if (strcmp(held->author, letter->facts->own_name) != 0) return "{letter.why.foreign}";
@@ -177,9 +184,9 @@ static const char *reason_of(const struct letter *letter, const struct subject_o
     if (held->undated) return "{letter.why.undated}";
     if (held->linked) return "{letter.why.linked}";
     if (held->earlier) return "{letter.why.earlier}";
-    if (held->own_record) return "{letter.why.record}";
+    if (is_of_case(letter->facts->findings, held)) return "{letter.why.record}";
     if (marks->level_count > 0) return "{letter.why.classified}";
-    if (marks->police) return "{letter.why.police}";
+    if (marks->police || bytes_equal_text(item->type, ALERT_TYPE)) return "{letter.why.police}";
     return item->tlp >= TLP_AMBER_STRICT ? "{letter.why.label}" : NULL;
 }
 
@@ -338,10 +345,10 @@ static void object_put(struct letter *letter, const struct subject_object *held,
         if (i > 0) buf_put_text(&purposes, ", ");
         buf_put(&purposes, marks.purposes.names[i]);
     }
-    line_put(&letter->out, "{letter.line.purpose}", bytes_of_buf(&purposes), NULL);
+    line_put(&letter->out, "{letter.line.purpose}", bytes_of_buf(&purposes), letter->reason);
     if (purposes.size == 0)
         own_line_put(&letter->out, "{letter.line.purpose}", bytes_of_text("{letter.value.purpose}"), "{letter.why.purpose}");
-    line_put(&letter->out, "{letter.line.basis}", marks.legal_basis, NULL);
+    line_put(&letter->out, "{letter.line.basis}", marks.legal_basis, letter->reason);
     if (marks.legal_basis.size == 0)
         own_line_put(&letter->out, "{letter.line.basis}", bytes_of_text("{letter.value.basis}"), "{letter.why.basis}");
     line_put(&letter->out, "{letter.line.case}", marks.case_ref, "{letter.why.case}");
