@@ -17,6 +17,7 @@ import { has, sentence, t } from "./words.js";
 /** @typedef {{at: string, kind: string, content: Content, theirs?: boolean}} Happening */
 
 const TIES = { request: 1, publication: 2, group: 3 }; // enum case_tie_kind; 0 takes something out
+const ALERT = "x-comity-alert";
 const SHOWN = 30;
 const WARNING_MS = 14 * 24 * 3600 * 1000; // FILED_WARNING_MS
 
@@ -111,9 +112,10 @@ function correction_event(row, file) {
 }
 
 /** What has ended, and why. @param {CaseEnd} row */
-function end_words({ ended, cause, agency }) {
-  const key = "case.end." + cause;
-  return [t("case.ended." + ended), " ", sentence(has(key) ? key : "case.end.unknown", { agency: foreign(agency, 60) })];
+function end_words({ id, ended, cause, agency }) {
+  const key = "case.end." + cause,
+    what = t("case.ended." + (id.startsWith(ALERT) ? "alert" : ended));
+  return [what, " ", sentence(has(key) ? key : "case.end.unknown", { agency: foreign(agency, 60) })];
 }
 
 /** @param {CaseEnd} row */
@@ -164,8 +166,8 @@ function request_events(row, take_out) {
   ];
 }
 
-/** @param {PublicationRow} row @param {Content} take_out */
-function publication_event(row, take_out) {
+/** @param {PublicationRow} row @param {Content} take_out @param {string} id */
+function publication_event(row, take_out, id) {
   const href = row.own ? address("sent", { id: row.id }) : address("publications", { id: row.id, author: row.author }),
     to = row.group || (row.to_all ? t("sending.all") : row.to?.join(", "));
   const content = [
@@ -173,6 +175,7 @@ function publication_event(row, take_out) {
       "p",
       {},
       el("a", { href }, cut(publication_title(row), 160)),
+      !row.cover && row.published > 1 && [" ", t("and.more", { count: row.published - 1 })],
       " ",
       tlp(row.label),
       " ",
@@ -180,7 +183,7 @@ function publication_event(row, take_out) {
     ),
     el("p", { class: "quiet" }, row.own && to ? [t("publication.to"), " ", foreign(to, 120)] : foreign(row.author, 60), take_out),
   ];
-  return { at: row.time, kind: is_alert(row) ? "alert" : "publication", content };
+  return { at: row.time, kind: is_alert(row) || id.startsWith(ALERT) ? "alert" : "publication", content };
 }
 
 /**
@@ -197,7 +200,7 @@ async function tie_events(tie, file, requests, page) {
   if (tie.tie === "publication") {
     const row = await show("publication show", { id: tie.id, author: tie.author === page.user.agency ? "" : tie.author, limit: 1 });
     // The line about its end stands for one of which nothing is left.
-    return row && row.parts > 0 ? [publication_event(row, take_out)] : tie.gone ? [] : only(t("case.tie.gone"));
+    return row && row.parts > 0 ? [publication_event(row, take_out, tie.id)] : tie.gone ? [] : only(t("case.tie.gone"));
   }
   if (page.user.role === "reader") return only(t("case.tie.role"));
   if (tie.tie === "request") {

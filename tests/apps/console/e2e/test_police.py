@@ -257,6 +257,11 @@ def alerts_end(page, first, second, partners):
             page.judge("alert-end")
         page.fill("Reason", "arrested")
         submit(page, "Recall")
+        if address == first:
+            page.driver.get(first.split("#")[0] + "#cases?name=K-14&tab=timeline")
+            page.sees("A filed alert has ended.", "and 1 more")
+            check_equal([each for each in page.texts(".story > li > p > strong") if each in ("Alert", "Publication")],
+                        ["Alert"] * 2, "the timeline has both alerts still")
     must(lambda: not any(each.finds("P1234567") for each in partners), 20, "the record ends with the last alert")
 
 
