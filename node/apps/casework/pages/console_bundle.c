@@ -1,7 +1,8 @@
 /* console_bundle: own records as a STIX bundle for the form Share. They keep their labels and conditions, and lose their case's
    name, as with `comity request answer --record`.
 
-   Fields: case; ids, with commas between. Response: {file, written}. */
+   Fields: case; ids, with commas between; answer (they answer a request, and so lose their case's legal basis too).
+   Response: {file, written}. */
 #include "node/apps/console/web/console_act.h"
 
 #include "node/base/clock.h"
@@ -19,6 +20,7 @@
 
 struct bundling {
     struct bytes ids;
+    bool answer;
     struct answer_reader reader;
     struct export *work;
     struct buf file;
@@ -51,7 +53,7 @@ static enum err record_take(void *context, const struct frame *frame) {
     struct item item;
     if (frame->type != FRAME_ANSWER_HELD || !told_own_record_read(&told, frame->body)) return ERR_FORMAT;
     if (bundling->err != OK || item_decode(&item, told.encoded) != OK || !is_named(bundling->ids, item.id)) return OK;
-    enum err err = without_case(&encoded, &item, bytes_of(NULL, 0));
+    enum err err = bundling->answer ? without_case_and_basis(&encoded, &item) : without_case(&encoded, &item, bytes_of(NULL, 0));
     if (err == OK)
         err = answer_of_item(&bundling->reader, told.number, bytes_of(NULL, 0), item.tlp, told.changed_ms, bytes_of_buf(&encoded));
     bundling->err = err == OK ? export_add(bundling->work, &bundling->reader.answer) : err;
@@ -95,6 +97,7 @@ void console_bundle(struct console_ask *ask, struct buf *out) {
             .format = &export_stix, .sink = {&bundling->file, file_open, file_write}, .now_ms = clock_wall_ms()});
     if (bundling && bundling->work) {
         bundling->ids = console_text(ask, "ids");
+        bundling->answer = console_field(ask, "answer").size > 0;
         bundle_put(ask, bundling, out);
         export_free(bundling->work);
     } else {

@@ -267,7 +267,11 @@ function result(page, answer, note, kept) {
 // The node gets a file's name, so this one has nothing of the case.
 /** @param {Values} fields @param {Persons} persons is filled @param {AbortSignal} signal */
 async function records_file(fields, persons, signal) {
-  const { file, written } = await reasoned("bundle", { case: fields.case, ids: fields.records }, signal);
+  const { file, written } = await reasoned(
+    "bundle",
+    { case: fields.case, ids: fields.records, answer: fields.answer ?? "" },
+    signal,
+  );
   if (written < fields.records.split(",").length) throw new Error(t("record.gone"));
   for (const { id, type, x_comity_roles } of JSON.parse(file).objects)
     if (fields.records.includes(id) && (type === "identity" || x_comity_roles))

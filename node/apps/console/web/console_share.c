@@ -64,6 +64,9 @@ static bool marks_take(struct sharing *sharing) {
     for (struct bytes rest = console_text(ask, "purpose"); good && rest.size > 0;)
         good = marks_names_add(&marks->purposes, fields_split(&rest, ',')) == OK;
     if (basis.size > 0) marks->legal_basis = basis;
+    /* These are the marks of a request. As with `comity request answer`, the objects of a STIX file keep their own. */
+    options->case_yields = digits.size > 0;
+    options->basis_yields = digits.size > 0 && basis.size == 0;
     marks->retain_until_ms = console_number(ask, "retain_until_ms", marks->retain_until_ms);
     marks->personal |= console_field(ask, "personal").size > 0;
     if (good && !marks_empty(marks)) {

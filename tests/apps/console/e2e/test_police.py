@@ -327,7 +327,7 @@ hit_no_hit: {kinds: [person]}
         south("alert", "send", "--kind", "wanted", "--about", "Timo Muster 1990-01-02", "--text", "Armed", "--tlp", "amber",
               "--to", north.name, *GROUNDS)
         west("request", "send", "--to", north.name, "--kind", "record-check", "--about", "Viktor Mustermann 1984-03-12",
-             "--urgency", "immediate", "--tlp", "amber", *GROUNDS)
+             "--urgency", "immediate", "--tlp", "amber", "--purpose", "investigation", "--legal-basis", "order 19")
         must(lambda: north("request", "list", "--json").value["requests"], 20, "a request arrives")
         page.go("Inbox")
         page.sees("has seen: Wanted person", "Timo Muster, 1990-01-02: Armed", "immediate")
@@ -339,6 +339,8 @@ hit_no_hit: {kinds: [person]}
         must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 20, "it may be sent", page.text)
         page.all(".sending button.main")[0].click()
         must(lambda: west.finds("P1234567") and "answered" in west("request", "list").text, 20, "the record answers", page.text)
+        got = west("search", "P1234567", "--json").text
+        check("order 19" in got and "Art. 3" not in got, "under the request's legal basis, and without its case's", got)
         check_equal([each for each in page.wrong() if each["source"] != "network"], [], "no script has failed")
     finally:
         page.close()
