@@ -78,13 +78,13 @@ export async function propose(partners, page) {
   const budgets = budget_set(Object.entries(OFFERED).map(([kind, value]) => budget_field(kind, value))),
     onchange = (/** @type {FieldEvent} */ event) => (budgets.hidden = budgets.disabled = !event.target.checked);
   const last_day = field(t("valid.until"), { name: "until", type: "date" });
-  part_of(partner, "select").required = true;
+  part_of(partner, "select").required = budgets.hidden = budgets.disabled = true;
   const fields = [
     field(t("agreement.title"), { name: "title", required: true, maxlength: 120 }),
     partner,
     el("div", { class: "pair" }, label_choice(t("node.clause.label"), "TLP:AMBER"), last_day),
     el("p", { class: "quiet" }, t("agreement.binds")),
-    check(t("agreement.hits"), { name: "hits", checked: true, onchange }),
+    check(t("agreement.hits"), { name: "hits", onchange }),
     budgets,
   ];
   const submit = async (/** @type {Values} */ values) => {

@@ -127,6 +127,8 @@ def agreements(page, node, ministry):
     page.click("Propose an agreement")
     page.fill("Title", "Wanted persons")
     page.fill("Agency", ministry.name)
+    check("Telephones" not in page.all("dialog")[0].text, "hit/no-hit is not allowed unasked")
+    page.click("With hit/no-hit")
     page.fill("Telephones", "20")
     page.judge("agreement-propose")
     page.click("Sign and send")
