@@ -174,6 +174,11 @@ static void test_jobs(void **) {
     world_must(world, A, "user add alone --job node,casework,warning,privacy,supervision");
     assert_true(user_at(world, A, "alone")->role == USER_OPERATOR && user_at(world, A, "alone")->label_max == TLP_AMBER_STRICT);
     assert_int_equal(user_at(world, A, "alone")->rights, RIGHTS_ALL);
+    world_must(world, A, "user change alone --job analysis");
+    assert_int_equal(user_at(world, A, "alone")->label_max, TLP_AMBER);
+    world_must(world, A, "user change alone --job analysis --tlp-max amber+strict");
+    assert_int_equal(user_at(world, A, "alone")->label_max, TLP_AMBER_STRICT);
+    assert_int_not_equal(world_ask(world, A, "user change nobody --job analysis"), 0);
     assert_int_equal(world_ask(world, A, "user add ben --job cooking"), 2);
     assert_int_equal(world_ask(world, A, "user add ben --job reading --may act"), 2);
     /* In the ledger, nobody would tell these two apart. */

@@ -72,6 +72,23 @@ static enum outcome change(const struct invocation *invocation, const struct lin
     return outcome;
 }
 
+static void user_find(void *context, struct bytes row) {
+    struct bytes *name_and_row = context;
+    if (bytes_equal(document_string(row, "name"), name_and_row[0])) name_and_row[1] = document_value(row);
+}
+
+/* A new job lowers the account's label to its own, and never raises it. Sets *label only if it must be lowered. */
+static enum outcome label_lower(const struct invocation *invocation, const struct user_job *job, const char **label) {
+    SCOPED struct buf document = {};
+    struct bytes name_and_row[2] = {bytes_of_text(invocation->arguments[1]), {}};
+    enum tlp held;
+    const enum outcome outcome = client_fetch(invocation, QUESTION(USER, ask_verb, asked_text("list")), &document);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    document_each(bytes_of_buf(&document), "users", user_find, name_and_row);
+    if (tlp_parse(&held, document_string(name_and_row[1], "label")) && held > job->label) *label = tlp_name(job->label);
+    return OUTCOME_SUCCESS;
+}
+
 static enum outcome facts_change(const struct invocation *invocation) {
     const bool fresh = strcmp(invocation->arguments[0], "add") == 0;
     const char *role = command_value(invocation, "role"), *label = command_value(invocation, "tlp-max"),
@@ -102,6 +119,8 @@ static enum outcome facts_change(const struct invocation *invocation) {
     struct user user;
     if (!user_groups_set(&user, bytes_of_text(groups ? groups : "*")))
         return command_fail(invocation, OUTCOME_REFUSED, "the groups are names with commas between, or * for all");
+    const enum outcome outcome = jobs && !fresh && !label ? label_lower(invocation, &job, &label) : OUTCOME_SUCCESS;
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     const struct ask_user ask = {.verb = asked_text(invocation->arguments[0]),
                                  .name = asked_text(invocation->arguments[1]),
                                  .role = asked_text(role),
@@ -188,11 +207,6 @@ static enum outcome sessions(const struct invocation *invocation) {
     return client_print(invocation, QUESTION(USER, ask_verb, asked_text("sessions")), NULL);
 }
 
-static void user_find(void *context, struct bytes row) {
-    struct bytes *name_and_row = context;
-    if (bytes_equal(document_string(row, "name"), name_and_row[0])) name_and_row[1] = document_value(row);
-}
-
 static enum outcome show(const struct invocation *invocation) {
     const struct link_question *question = QUESTION(USER, ask_verb, asked_text("list"));
     if (!terminal_present()) return client_print_named(invocation, question, "users");
@@ -246,7 +260,8 @@ const struct command cmd_user = {
     .details =
         "The jobs are reading, analysis (reports, shares, asks and answers), casework (the same, and cases), warning (tells\n"
         "constituents), privacy (answers citizens), supervision (audits, signs agreements, is the second person) and node (runs\n"
-        "it). The last three see up to TLP:AMBER+STRICT. In place of a job, give a role and single rights.\n"
+        "it). The last three see up to TLP:AMBER+STRICT. `change --job` lowers a user's label to the job's, and never raises it.\n"
+        "In place of a job, give a role and single rights.\n"
         "A reader sees objects. An analyst also sees open matters, the mesh, and why an agency may read an object. An officer\n"
         "also sees the ledger. An operator also sees the page This node, and the state of one-way links.\n"
         "A user only reads, unless --may gives rights: share (publish, correct, recall, sightings, alerts), requests (ask and\n"

@@ -1,7 +1,7 @@
 // Users: the people who use the console. What goes beyond a user's own account waits for a second person.
 import { factor_badge, rights_text } from "./account.js";
 import { request } from "./act.js";
-import { explained, group_names, groups_of, handover, label_choice, name_props } from "./agency.js";
+import { explained, group_names, groups_of, handover, label_choice, labels, name_props } from "./agency.js";
 import { matters } from "./ask.js";
 import { button, check, choice, dialog, field, toast } from "./forms.js";
 import { badge, el, foreign, head, part_of, put, table, tlp } from "./show.js";
@@ -58,25 +58,24 @@ function fields_of(me, account) {
   return job_fields(me, account);
 }
 
-/** A job only fills in the form, and leaves an existing account's label alone. @param {User} me @param {Colleague} [account] */
+/** A job only fills in the form, and never raises an existing account's label. @param {User} me @param {Colleague} [account] */
 function job_fields(me, account = undefined) {
   const single = el("div", { class: "fields" }),
     sight = sight_fields(account ?? { label: "TLP:AMBER", collections: me.collections }),
     label = /** @type {HTMLSelectElement} */ (part_of(sight, "select")),
     lacking = el("p", { class: "quiet", role: "status" });
-  let label_chosen = Boolean(account);
+  let label_chosen = false;
   label.addEventListener("change", () => (label_chosen = true));
   const take = (/** @type {Job} */ job) => {
     const rights = job.rights.filter((each) => each !== "confirm"),
-      beyond = rights.filter((each) => !me.rights.includes(each)),
-      wanted = job.label;
+      beyond = rights.filter((each) => !me.rights.includes(each));
     put(single, role_choice(me, job.role), rights_fields(me, { rights }));
     put(
       lacking,
       beyond.length > 0 && t("users.job.beyond", { rights: rights_text(beyond) }),
       rights.length < job.rights.length && [" ", t("users.job.confirm")],
     );
-    if (!label_chosen) label.value = [...label.options].some((each) => each.value === wanted) ? wanted : me.label;
+    if (!label_chosen) label.value = labels[Math.min(labels.indexOf(job.label), labels.indexOf((account ?? me).label))];
   };
   const option = (/** @type {Job} */ job) => {
     const props = { type: "radio", name: "job", value: job.name, checked: !account && job === jobs[0], onchange: () => take(job) };
