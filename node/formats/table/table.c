@@ -2,6 +2,7 @@
 
 #include "node/formats/table/catalogues.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/values/prose.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/table/layouts.h"
 #include "node/formats/table/row_sink.h"
@@ -385,7 +386,8 @@ bool table_likely(struct bytes text, bool last) {
     bool learned = table_learn(table, (struct table_sample){.text = text, .last = last}, NULL, &arena);
     /* Treat the text as a table even if its columns are ambiguous, so that the table's reader reports the ambiguity. */
     if (table->count > 1) likely = learned ? tablejudge_evident(table) : table->unclear;
-    likely = likely && !values_stand_alone(text, last, table->delimiter) && !values_enumerated(table, text, last);
+    likely = likely && !prose_sentence(text) && !values_stand_alone(text, last, table->delimiter) &&
+             !values_enumerated(table, text, last);
     arena_free(&arena);
     free(table);
     return likely;
@@ -395,7 +397,7 @@ bool table_named(struct bytes text, bool last) {
     struct tablecells *cells = tablecells_new();
     const struct split split = cells ? split_find(text, last, cells) : (struct split){0};
     tablecells_free(cells);
-    return split.named && split.share >= 80;
+    return split.named && split.share >= 80 && !prose_sentence(text);
 }
 
 /* --- for messages --- */

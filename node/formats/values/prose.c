@@ -79,6 +79,20 @@ bool prose_mostly(struct bytes text) {
     return words >= REPORT_WORDS_MIN && prose_bytes > other_bytes;
 }
 
+bool prose_sentence(struct bytes text) {
+    while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
+    if (text.size == 0 || memchr(text.data, '\n', text.size) || memchr(text.data, '\r', text.size)) return false;
+    if (!memmem(text.data, text.size, ", ", 2) && !memmem(text.data, text.size, "; ", 2)) return false;
+    for (size_t start = 0, at = 0; at <= text.size; at++) {
+        if (at < text.size && !strchr(",;\t|", text.data[at])) continue;
+        const struct line part = line_of(bytes_of(text.data + start, at - start));
+        if (part.known) return !part.entry && words_count(part.text) > 1;
+        start = at + 1;
+    }
+    return false;
+}
+
 static bool has_word(const char *folded, const char *const *words) {
     while (*words && !fold_find(folded, *words)) words++;
     return *words != NULL;

@@ -8,6 +8,10 @@
 /* True if most of the text is sentences, as in a report, rather than a list of values with notes. Comment lines are ignored. */
 bool prose_mostly(struct bytes text);
 
+/* True if the text is one line of running text with commas, and so no row of a table: words stand before its first value, with no
+   delimiter between. */
+bool prose_sentence(struct bytes text);
+
 /* True if the line contains a value that can be published, even a defanged one. */
 bool prose_valued(struct bytes line);
 

@@ -48,6 +48,13 @@ static void test_detection(void **state) {
         {"value,type\nevil.example,domain\n", INTAKE_CSV, 1},
         {"\xef\xbb\xbf# about\n\nfirst;ioc\n1;evil.example\n", INTAKE_CSV, 1},
         {"192.0.2.1\t10\n192.0.2.2\t9\n", INTAKE_LIST, 2},
+        {"The loader calls evil.example, at 198.51.100.88.", INTAKE_LIST, 0},
+        {"Hello, the loader calls evil.example at 198.51.100.88.\n", INTAKE_LIST, 0},
+        {"It calls a.example, b.example, and c.example.\n", INTAKE_LIST, 0},
+        {"It calls a[.]example, b[.]example, and c[.]example.\n", INTAKE_LIST, 0},
+        {"Emotet loader, evil.example, seen with 198.51.100.88\n", INTAKE_CSV, 1},
+        {"Dropped by a.example,evil.example\n", INTAKE_CSV, 1},
+        {"description, value\nDropped by a.example, evil.example\n", INTAKE_CSV, 1},
         {"# only a comment", INTAKE_LIST, 0},
         {"\xef\xbb", INTAKE_LIST, 0},
     };
