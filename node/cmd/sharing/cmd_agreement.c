@@ -1,12 +1,14 @@
 /* comity agreement: what agencies signed about sharing: proposed from a file, signed, shown, ended. PROTOCOL.md 5.8 */
 #include "crypto/random.h"
 #include "node/engine/base/policy/agreement_file.h"
+#include "node/engine/base/policy/ended_agreements.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/dir.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/control/requests_sharing.h"
 #include "node/cmd/cli/consent.h"
 
@@ -28,8 +30,40 @@ static enum err list_words(struct buf *out, struct bytes document) {
                       "There is no agreement. `comity agreement propose FILE` creates one.\n");
 }
 
+/* The text stores `on_end: policy` as an equivalence. */
+static bool is_on_end(struct bytes row) {
+    return bytes_equal_text(document_string(row, "authority"), AGREEMENT_ON_END) &&
+           bytes_equal_text(document_string(row, "level"), AGREEMENT_ON_END_POLICY);
+}
+
+static void on_end_find(void *found, struct bytes row) { *(bool *)found |= is_on_end(row); }
+
+static void equivalence_put(void *out, struct bytes row) {
+    static const char *const parts[][2] = {
+        {"authority", " "}, {"level", " counts as "}, {"counts_as_authority", " "}, {"counts_as_level", ""}};
+    SCOPED struct buf text = {};
+    if (is_on_end(row)) return;
+    for (size_t i = 0; i < countof(parts); i++) {
+        buf_put(&text, document_string(row, parts[i][0]));
+        buf_put_text(&text, parts[i][1]);
+    }
+    print_text(out, "level", bytes_of_buf(&text));
+}
+
+static void afterwards_put(struct buf *out, struct bytes document) {
+    bool policy = false;
+    if (document_string(document, "until").size == 0 || bytes_equal_text(document_string(document, "state"), "ended")) return;
+    document_each(document, "equivalences", on_end_find, &policy);
+    /* An agreement that is over may have expired before this node had the rule (ended_agreements_load). */
+    if (policy || !bytes_equal_text(document_string(document, "state"), "over"))
+        print_line(out, "afterwards", "%s", policy ? "the policy alone decides" : "sharing is refused");
+}
+
 static enum err agreement_words(struct buf *out, struct bytes document) {
-    print_facts(out, document, "agreement: title, id, state, from, until, ended, ended by: ended_by, hit/no-hit: hit_no_hit");
+    print_facts(out, document, "agreement: title, id, state, from, until");
+    if (terminal_present()) afterwards_put(out, document);
+    print_facts(out, document, "ended, ended by: ended_by, hit/no-hit: hit_no_hit");
+    if (terminal_present()) document_each(document, "equivalences", equivalence_put, out);
     buf_put_u8(out, '\n');
     print_table(out, document, "parties", "party: agency, signed (UTC): signed 16, cannot be reached: unreachable", NULL);
     buf_put_u8(out, '\n');
@@ -37,6 +71,7 @@ static enum err agreement_words(struct buf *out, struct bytes document) {
                 "clause, from, to, labels up to: label_max, kinds, purposes, passed on: reshare, kept for: retention", NULL);
     if (document_count(document, "budgets") > 0) buf_put_u8(out, '\n');
     print_table(out, document, "budgets", "hit/no-hit: kind, answered a day: budget", NULL);
+    if (terminal_present()) return buf_result(out);
     if (document_count(document, "equivalences") > 0) buf_put_u8(out, '\n');
     print_table(out, document, "equivalences", "authority, level, counts at: counts_as_authority, as: counts_as_level", NULL);
     return buf_result(out);

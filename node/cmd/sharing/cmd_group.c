@@ -28,9 +28,16 @@ static void ceiling_cell(struct buf *out, struct bytes row, struct bytes) {
     buf_put(out, terminal_present() && bytes_equal_text(ceiling, tlp_name(TLP_RED)) ? bytes_of_text("no limit") : ceiling);
 }
 
+static struct bytes own_standing(struct bytes group) {
+    const struct bytes standing = document_string(group, "standing");
+    return terminal_present() && standing.size > 0 && document_flag(group, "invited") ? bytes_of_text("invited") : standing;
+}
+
+static void own_cell(struct buf *out, struct bytes row, struct bytes) { buf_put(out, own_standing(row)); }
+
 static enum err list_words(struct buf *out, struct bytes document) {
     return print_list(out, document, "groups", "name, state, labels up to: tlp_max, this agency is: standing, id 8",
-                      (const struct print_own[]){{"labels up to", ceiling_cell}, {}},
+                      (const struct print_own[]){{"labels up to", ceiling_cell}, {"this agency is", own_cell}, {}},
                       "There is no group. `comity group create NAME` creates one.\n");
 }
 
@@ -65,7 +72,7 @@ static void agency_cell(struct buf *out, struct bytes row, struct bytes) {
 
 struct next_steps {
     struct bytes group;
-    bool invited;
+    bool invited, others_invited;
     size_t strangers;
 };
 
@@ -73,8 +80,8 @@ static void member_look(void *context, struct bytes row) {
     struct next_steps *steps = context;
     SCOPED struct buf standing = {};
     standing_cell(&standing, row, steps->group);
-    steps->invited |= bytes_equal_text(bytes_of_buf(&standing), "invited") &&
-                      bytes_equal(document_string(row, "id"), document_string(steps->group, "own_id"));
+    const bool own = bytes_equal(document_string(row, "id"), document_string(steps->group, "own_id"));
+    *(own ? &steps->invited : &steps->others_invited) |= bytes_equal_text(bytes_of_buf(&standing), "invited");
     steps->strangers += is_stranger(row) && bytes_equal_text(document_string(row, "standing"), "member");
 }
 
@@ -86,7 +93,10 @@ static void steps_put(struct buf *out, struct bytes group) {
         buf_put_text(
             out,
             "\nThis agency exchanges nothing with a member that it does not trust. Ask an admin who it is, then: comity invite\n");
-    if (!steps.invited || !bytes_equal_text(document_string(group, "state"), "running")) return;
+    if (!bytes_equal_text(document_string(group, "state"), "running")) return;
+    if (steps.others_invited && !document_flag(group, "community"))
+        buf_put_text(out, "\nAn invited agency gets the group's objects already.\n");
+    if (!steps.invited) return;
     buf_put_text(out, "\nThis agency is invited, and gets the group's objects already.\nTo agree: comity group join ");
     hint_word(out, name);
     buf_put_text(out, "\nTo decline: comity group leave ");
@@ -113,7 +123,7 @@ static enum err group_words(struct buf *out, struct bytes document) {
     if (bytes_equal_text(document_string(document, "history"), "all"))
         print_line(out, "newcomers", "also get the group's earlier objects");
     if (document_flag(document, "hidden")) print_line(out, "members", "are known to the admins only");
-    print_fact(out, "this agency", document, "standing");
+    print_text(out, "this agency", own_standing(document));
     if (document_flag(document, "community")) print_fact(out, "fingerprint", document, "fingerprint");
     print_fact(out, "followed", document, "followed_up_to");
     if (document_flag(document, "community") && !document_flag(document, "listed"))

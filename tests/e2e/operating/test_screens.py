@@ -65,7 +65,7 @@ def first_hour(place):
     answers(police, "today", "In the last 24 hours")
     answers(cert, "why files.example police.example", "Yes: files.example", "Published to police.example", lines=4)
     answers(cert, "group create teams", "group teams", "labels no limit", "cert.example member")
-    answers(cert, "group add teams police.example", "group teams", "police.example invited")
+    answers(cert, "group add teams police.example", "group teams", "police.example invited", "gets the group's objects already")
     check("The token fw reads up to TLP:AMBER, and never ends" in shown(cert, "token add fw"), "a token says its limits")
     answers(cert, "token list", "name", "fw TLP:AMBER read no end")
     answers(cert, "peers", "nodes:", "linked")
@@ -168,8 +168,18 @@ def plain_answers(place):
     check_equal([police("search", word).code for word in ("pages.example", "phishing")], [NOT_FOUND] * 2, "as the manual says")
     must(lambda: "unknown (" in shown(police, "group show teams"), 30, "the roster arrives")
     answers(police, "group show teams", "group teams", "not trusted here", "comity group join teams")
+    answers(police, "group list", "name", "no limit invited")
+    answers(cert, "group list", "name", "no limit member")
+    check("\tmember\t" in police("group", "list").text, "a pipe says member")
     police("group", "join", "teams")
     must(lambda: "group join" not in shown(police, "group show teams"), 30, "a member needs no hint")
+    answers(police, "group list", "name", "no limit member")
+    terms = ("agreement: Ports\nparties: [self, police.example]\nuntil: 2099-01-01T00:00:00Z\nclauses: [{from: any, to: any, "
+             "label_max: TLP:AMBER}]\n")
+    for more, after in ("", "sharing is refused"), ("on_end: policy\n", "the policy alone decides"):
+        made = cert("agreement", "propose", place.path("terms.yaml", terms + more), "--json").value["id"]
+        said = shown(cert, "agreement show " + made)
+        check(re.search("afterwards +" + after, said) and "comity:" not in said, "an agreement says what holds after it", said)
     answers(police, "alert list", "*", "warning from cert.example (TLP:AMBER, just now", '"One two `comity stop`"')
     answers(police, "publication list --received", "title", "Bank phishing 2 TLP:GREEN", lines=4)
     check("One\\x0atwo" in police("alert", "list").text, "but in a pipe")

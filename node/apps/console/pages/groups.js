@@ -71,7 +71,7 @@ async function create() {
       label_choice(t("label"), "TLP:AMBER"),
       field(t("groups.last.day"), { name: "until", type: "date" }, t("groups.last.note")),
     ),
-    partners.length > 0 ? ticks(t("groups.members"), partners) : null,
+    partners.length > 0 && [ticks(t("groups.members"), partners), el("p", { class: "quiet" }, t("groups.add.history.none"))],
     check(t("groups.hidden.choice"), { name: "hidden" }),
     check(t("groups.history.choice"), { name: "history" }),
   ];
@@ -178,7 +178,7 @@ function changes(group, name, { user, reload }) {
 }
 
 /** @param {DirectoryRow} row */
-const plain_state = (row) => (row.agreed || row.admin ? "groups.member.member" : "groups.state.invited");
+const plain_state = (row) => (row.agreed || row.admin ? "groups.member.member" : "groups.member.invited");
 
 // Who is who. A community's members have profiles, and its page also says who is there.
 /** @param {Directory} directory @param {(row: DirectoryRow) => Content} remove */

@@ -45,6 +45,7 @@ export function title_of({ title = "", object, type = String(Object(object).type
 /** A recall's reasons that nobody has typed. Partners get them in English. */
 export const USUAL_REASONS = {
   back: "Its author has taken the comment back.",
+  ended: "what it is about has ended",
   harmless: "a false positive: its author has accepted a report that it is harmless",
 };
 /** @param {string} text */

@@ -138,8 +138,9 @@ const struct command cmd_objection = {
         "publication, or a value; all but the first two mean each open objection to it. `accept` recalls the object, or corrects\n"
         "it if the objection gives the right value, and publishes proposed values as parts of their publication. The recipients\n"
         "do not learn who objected. Either answer is news for the objector.\n"
-        "An agency does not block a value that its objection calls harmless, until it takes that back. `add VALUE` calls that\n"
-        "value harmless, unless you give --keep-blocking. `add OBJECT-ID` does so only with --harmless, --unblock or --value.",
+        "An agency does not block a value that its objection calls harmless, until it takes that back or the indicator ends.\n"
+        "`comity never-block add` protects a value for good. `add VALUE` calls that value harmless, unless you give\n"
+        "--keep-blocking. `add OBJECT-ID` does so only with --harmless, --unblock or --value.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -127,8 +127,9 @@ const struct command cmd_sighting = {
         "The counts add up to a running total for this node, which is sent to the author. If the object was published with\n"
         "`comity publish --sightings audience`, the author forwards the totals, by agency, to all its recipients. The output\n"
         "shows who receives the report (\"to\"). `comity get` shows that in advance, and also shows the totals.\n"
-        "After --false-positive no node of this agency blocks the indicator's value, whoever reports it. --take-back at the same\n"
-        "node ends that, and so does `--opinion agree` at any. Of several values, name the harmless one in place of the id.\n"
+        "After --false-positive no node of this agency blocks the indicator's value, whoever reports it, until the indicator\n"
+        "ends. --take-back at the same node ends that sooner, and so does `--opinion agree` at any. Of several values, name the\n"
+        "harmless one in place of the id.\n"
         "With --accept the readers learn that the object was a false positive, but not who reported it.",
     .prints_json = true,
     .options = options,

@@ -1,4 +1,5 @@
 #include "node/control/requests_sharing.h"
+#include "node/engine/base/policy/follows.h"
 #include "node/engine/base/policy/group_end.h"
 #include "node/engine/base/policy/places.h"
 #include "node/engine/sharing/publish/outgoing.h"
@@ -27,6 +28,14 @@ static const char *membership_name(const struct engine *engine, const struct gro
 
 static const char *standing_name(const struct engine *engine, const struct group_known *known) {
     return group_left_by(engine, known, engine->agency_id) ? "left" : membership_name(engine, known);
+}
+
+/* Another agency has made this one a member, which has not agreed yet. The key is left out otherwise. */
+static struct document_key invited_key(const struct engine *engine, const struct group_known *known) {
+    const bool invited = strcmp(standing_name(engine, known), "member") == 0 &&
+                         memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+                         group_agreed_ms(known, engine->agency_id) == 0 && !follows_group(engine, known->id, nullptr);
+    return KEY_IF(invited, KEY("invited", invited));
 }
 
 static const char *state_name(const struct engine *engine, const struct group_known *known) {
@@ -109,9 +118,9 @@ static enum err document_send(struct engine *engine, struct client *client, cons
                 KEY("hidden", (bool)(!roster || roster->hidden)),
                 KEY_IF(roster, KEY("history", roster->history == ROSTER_HISTORY_ALL ? "all" : "none")),
                 KEY_HEX("id", known->id, HASH_BYTES), KEY("introduced_by", AGENCY(engine, known->introducer)),
-                KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))), KEY_IF(roster, KEY("members", &members)),
-                KEY_IF(!roster, KEY("membership", membership_name(engine, known))), KEY("name", facts.name),
-                KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))),
+                invited_key(engine, known), KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))),
+                KEY_IF(roster, KEY("members", &members)), KEY_IF(!roster, KEY("membership", membership_name(engine, known))),
+                KEY("name", facts.name), KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))),
                 KEY_HEX("own_id", engine->agency_id, AGENCY_ID_BYTES), KEY("purpose", facts.purpose),
                 KEY_IF(!roster, KEY("standing", standing_name(engine, known))), KEY_TIME("starts", facts.starts_ms),
                 KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold), KEY("tlp_max", tlp_name(facts.ceiling)),
@@ -348,7 +357,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *each = groups_of(engine)->list[i];
         if (group_belongs(engine, each) && group_seen(client, each))
-            document_row(&groups, KEY("hidden", group_hidden(each)), KEY_HEX("id", each->id, HASH_BYTES),
+            document_row(&groups, KEY("hidden", group_hidden(each)), KEY_HEX("id", each->id, HASH_BYTES), invited_key(engine, each),
                          KEY("membership", membership_name(engine, each)), KEY("name", group_name(each)),
                          KEY("standing", standing_name(engine, each)), KEY("state", state_name(engine, each)),
                          KEY("tlp_max", tlp_name(group_ceiling(each))));
