@@ -6,5 +6,5 @@ s,\[\([^]]*\)\](\(\.\./\)*\(\(tests\|node\)/[^)#]*\)[^)]*),\1 (\3 in the source)
 s,\(\(tests\|node\)/README\.md\) (\1 in,\1 (in,g
 s,](\(\.\./\)\{0\,1\}\.\./\.\./\(gossip/\)\{0\,1\},](\1,g
 s,\([[(]\)gossip/\([A-Z]*\.md\),\1\2,g
-s,](\(\.\./deploy/\)\{0\,1\}manual/,](,g
+s,](\(\.\./gossip/\|\.\./deploy/manual/\|manual/\),](,g
 s,deploy/manual/,,g
