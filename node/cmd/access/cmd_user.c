@@ -154,7 +154,7 @@ static void job_cell(struct buf *out, struct bytes row, struct bytes) {
     (void)!user_rights_parse(&rights, document_string(row, "rights"));
     /* "casework" includes "analysis", which stands before it. */
     for (const struct user_job *job = user_jobs; job->name; job++) {
-        bool named = job->rights != 0 && (job->rights & ~rights) == 0;
+        bool named = (job->rights & ~rights) == 0;
         for (const struct user_job *other = job + 1; named && other->name; other++)
             named = (other->rights & ~rights) != 0 || (job->rights & ~other->rights) != 0;
         if (!named) continue;
@@ -163,8 +163,9 @@ static void job_cell(struct buf *out, struct bytes row, struct bytes) {
         if (job->role > role) role = job->role;
     }
     const bool exact = covered == rights && bytes_equal_text(document_string(row, "role"), user_role_name(role));
-    if (!exact) buf_clear(out);
-    if (out->size == 0) buf_put_text(out, exact ? user_jobs[0].name : "custom");
+    if (exact) return;
+    buf_clear(out);
+    buf_put_text(out, "custom");
 }
 
 static enum err show_words(struct buf *out, struct bytes user) {

@@ -46,6 +46,9 @@ STEPS: list[tuple[str, str, str]] = [
     # A script waits until an added node is complete.
     ("test_hook_files.py", "second.start()",
      'second.start(); must(lambda: second("node", "complete", "--json").value["complete"], 90, "it is complete")'),
+    # Messages for people say "trusted", and an address needs no tcp://.
+    ("cli.sh", "pinned", "trusted"),
+    ("cli.sh", "--listen 127.0.0.1:1 ", "--listen udp://127.0.0.1:1 "),
     # This asked for more than the manual promises: that no answer gains a member.
     ("api/described.py", 'schema["additionalProperties"] = False', "pass"),
 ]
