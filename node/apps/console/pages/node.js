@@ -206,7 +206,7 @@ export function guests(node, page) {
   return section(
     t("node.guests"),
     node.guests.length > 0 && table(t("node.guests"), columns, node.guests),
-    el("p", { class: "quiet" }, sentence("node.guests.add", { command: command("comity guest add NAME") })),
+    el("details", {}, el("summary", {}, t("node.guests.add")), command("comity guest add NAME")),
   );
 }
 

@@ -229,7 +229,9 @@ def guests_and_rights(place):
     try:
         page.enter(node, "olga", "node")
         page.go("Partners")
-        page.sees("Guests", "cert.far", "comity guest add NAME")
+        page.sees("Guests", "cert.far")
+        page.click("Add a recipient without a node")
+        page.sees("comity guest add NAME")
         page.click("Suspend", "main td")
         page.click("Suspend", "dialog")
         page.sees("comity trust resume cert.far")
