@@ -19,7 +19,7 @@ SHARED = os.environ.get("COMITY_SHARED", os.path.join(ROOT, "..", "shared"))
 LISTS = os.path.join(SHARED, "data", "lists")
 AUTHOR = "identity--f431f809-377b-45e0-aa1c-6a4751cae5ff"
 GREEN = "marking-definition--bab4a63c-aed9-4cf5-a766-dfca5abac2bb"
-START = datetime.datetime(2026, 1, 1)
+START = datetime.datetime.now(datetime.UTC) - datetime.timedelta(days=3)  # old ones would be stale, and block nothing
 
 _DOMAIN = re.compile(r"(?=.{4,253}$)([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)+[a-z][a-z0-9-]{0,61}[a-z0-9]$")
 _URL = re.compile(r"(https?://)?[a-z0-9][a-z0-9.-]*\.[a-z0-9]+(:\d+)?/[A-Za-z0-9._~/-]*$")
