@@ -20,6 +20,8 @@
 #include "node/formats/stix/subject.h"
 #include "node/formats/text/input.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -290,7 +292,16 @@ static void kept_note(struct sorting *sorting, const struct sight *sight, const 
     buf_put_u64(&sorting->kept, cursor);
 }
 
+/* Findings have too many words for the index, so every plan leads through them. This saves parsing them. */
+static bool of_other_notification(const struct sorting *sorting, const struct item *item) {
+    char hex[17];
+    if (!sorting->single || !finding_part_is(item)) return false;
+    snprintf(hex, sizeof hex, "%016" PRIx64, sorting->only);
+    return !jsonpick_may_have(item->text, bytes_of_text(hex));
+}
+
 static enum err object_take(struct sorting *sorting, const struct sight *sight, const struct object_view *view, struct buf *ids) {
+    if (of_other_notification(sorting, &view->item)) return OK;
     const size_t count = sorting->own ? standing_each(sorting->engine, &view->item, ids) : 0;
     if (count == 0 && (comment_is(&view->item) || finding_part_is(&view->item))) return OK;
     if (!sorting->own) return received_take(sorting, sight, view);
