@@ -7,7 +7,7 @@ $(B)/tests/bench/bench_%: $(B)/tests/bench/bench_%.o $(BENCH_HELPERS) $(ARCHIVES
 	$(Q)$(CC) $(ALL_LDFLAGS) $(filter %.o,$^) $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) $(if $(findstring nats,$@),-lnats) -o $@
 bench: all sink
 	@tests/run.py --provide clusters/test_jetstream
-	@$(MAKE) --no-print-directory $(BENCH_PROGRAMS) $(E2E_TOOLS)
+	@$(MAKE) --no-print-directory programs PROGRAMS="$(BENCH_PROGRAMS) $(E2E_TOOLS)"
 	@/usr/bin/python3 -B tests/bench/bench.py --build $(B) $(PARTS)
 
 # Two nodes under a steady load for two hours, or SOAK_MINUTES: do memory, files and descriptors stay level?

@@ -528,8 +528,8 @@ def main():
     bench.table.note("sync policy: every acknowledgement waits for fdatasync, at both nodes")
     bench.table.note("values: %s" % ("maltrail and ipsum from the shared lists" if make_stix.real() else
                                      "MADE UP, because the shared lists are not there"))
-    bench.table.note("machine: %d processors, load %.1f over the last minute (above the bench's own two: others were at work)" % (
-        os.cpu_count(), os.getloadavg()[0]))
+    bench.table.note("machine: %d processors, with a load of %.1f; above 2, others were at work" % (
+        os.cpu_count(), os.getloadavg()[1]))
     bench.table.show()
     sys.exit(1 if failed else 0)
 
