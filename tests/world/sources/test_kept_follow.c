@@ -8,8 +8,9 @@
 
 #include <cmocka.h>
 
-#define EVENT "4b1d0c55-7a1e-4e0f-9a31-000000000001"
-#define HEAD  "x-misp-event--" EVENT
+#define EVENT     "4b1d0c55-7a1e-4e0f-9a31-000000000001"
+#define HEAD      "x-misp-event--" EVENT
+#define SECOND_ID "indicator--4b1d0c55-7a1e-4e0f-9a31-000000000003"
 
 /* `ago`: the seconds since it was changed. */
 static void keep(struct world *world, size_t node, const char *distribution, const char *second, unsigned ago) {
@@ -118,9 +119,69 @@ static void test_an_event_is_changed_raised_and_imported_again(void **state) {
     world_close(world);
 }
 
+/* What is corrected goes to b, the next share to c, and b still has `value`. */
+static void further_partner(void **state, const char *correction, const char *shared, const char *value) {
+    struct world *world = *state = world_open(3, 5);
+    keep(world, A, "3", "flat.example", 600);
+    world_must(world, A, "share " HEAD " --to b");
+    world_run(world, 5 * SECOND + 300);
+    world_must(world, A, "correct %s --reason typo", correction);
+    world_run(world, 5 * SECOND);
+    assert_true(world_finds(world, B, value));
+    world_must(world, A, "share %s --to c", shared);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, value) && world_finds(world, C, value) && world_finds(world, B, "mud.example"));
+    /* Both versions follow the original. */
+    world_must(world, A, "correct " SECOND_ID " --set value=last.example --reason typo");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "last.example") && world_finds(world, C, "last.example"));
+    world_must(world, A, "correct " HEAD " --tlp red --reason operation");
+    world_run(world, MINUTE);
+    for (size_t node = B; node <= C; node++)
+        assert_false(world_finds(world, node, "mud.example") || world_finds(world, node, "last.example"));
+    world_close(world);
+}
+
+static void test_a_further_partner_takes_no_correction_away(void **state) {
+    further_partner(state, SECOND_ID " --set value=fixed.example", HEAD, "fixed.example");
+    further_partner(state, SECOND_ID " --set value=fixed.example", SECOND_ID, "fixed.example");
+    further_partner(state, SECOND_ID " --tlp amber", HEAD, "flat.example");
+    further_partner(state, HEAD " --set info=Avocet", HEAD, "flat.example");
+}
+
+static void group_make(struct world *world) {
+    world_must(world, A, "group create teams");
+    world_must(world, A, "group add teams c");
+    world_run(world, 5 * SECOND);
+    world_must(world, C, "group join teams");
+    world_run(world, 5 * SECOND);
+}
+
+/* A later import dates the event anew, and another node shares it with a group. */
+static void test_a_further_group_takes_nothing_away(void **state) {
+    struct world *world = *state = world_open(3, 6);
+    const size_t sibling = sibling_add(world);
+    group_make(world);
+    keep(world, A, "3", "flat.example", 600);
+    world_must(world, A, "share " HEAD " --to b");
+    keep(world, A, "3", "creek.example", 300);
+    world_run(world, MINUTE);
+    world_must(world, sibling, "share " HEAD " --to group:teams");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "mud.example") && world_finds(world, C, "mud.example"));
+    assert_false(world_finds(world, B, "flat.example") || world_finds(world, B, "creek.example"));
+    keep(world, A, "0", "creek.example", 0);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, B, "mud.example") || world_finds(world, C, "mud.example"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_a_sibling_takes_its_copies_back), world_test(test_an_import_at_another_node),
+    const struct CMUnitTest tests[] = {world_test(test_a_sibling_takes_its_copies_back),
+                                       world_test(test_an_import_at_another_node),
                                        world_test(test_raising_outlasts_a_crash),
+                                       world_test(test_a_further_partner_takes_no_correction_away),
+                                       world_test(test_a_further_group_takes_nothing_away),
                                        world_test(test_an_event_is_changed_raised_and_imported_again),
                                        world_test_in_turns(test_an_event_is_changed_raised_and_imported_again)};
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -269,7 +269,7 @@ static void older_find(struct engine *engine, struct correcting *correcting, con
 
 /* Adds a form for the readers of the older version at `cursor`. False: the correction leaves that version alone. */
 static bool older_form_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current,
-                           uint64_t cursor, struct bytes reason) {
+                           uint64_t cursor, const struct ask_correct *ask) {
     struct correcting *correcting = correcting_of(client);
     SCOPED struct buf encoded = {0}, text = {0}, made = {0};
     struct object_view view;
@@ -282,19 +282,21 @@ static bool older_form_add(struct engine *engine, struct client *client, const s
         secrecy_shown(engine, &client->principal, &secrecy) ? item_decode(&older, bytes_of_buf(&encoded)) : ERR_NOT_FOUND;
     if (err == OK) err = item_decode(&corrected, bytes_of_buf(&correcting->item));
     const bool raised = err == OK && correcting->raised > older.tlp;
-    if (err == OK) err = correction_transfer(&text, older.text, current->text, corrected.text);
+    /* The versions of a MISP part differ in their timestamps, so it is changed by its fields instead. */
+    const bool archived = correct_kept_archived(correcting);
+    if (err == OK && !archived) err = correction_transfer(&text, older.text, current->text, corrected.text);
     if ((err == OK || (err == ERR_NOT_FOUND && raised)) && correcting->form_count + 1 < CORRECTION_FORMS_MAX) {
-        const struct correction correction = {.text = bytes_of_buf(&text),
-                                              .reason = reason,
-                                              .modified_ms = corrected.modified_ms - CORRECTION_FORMS_MAX + correcting->form_count};
-        if (correct_text_make(engine, &made, &older, correction, correcting->raised, why) == OK)
+        const uint64_t modified_ms = corrected.modified_ms - CORRECTION_FORMS_MAX + correcting->form_count;
+        const struct correction correction = {.text = bytes_of_buf(&text), .reason = ask->reason, .modified_ms = modified_ms};
+        if ((archived ? correct_kept_version(engine, correcting, ask, &older, modified_ms, &made, why)
+                      : correct_text_make(engine, &made, &older, correction, correcting->raised, why)) == OK)
             form_try(engine, correcting, user, &older, &made);
     }
     return err != ERR_NOT_FOUND || raised;
 }
 
 static void older_forms_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current,
-                            struct bytes older, struct bytes reason) {
+                            struct bytes older, const struct ask_correct *ask) {
     struct correcting *correcting = correcting_of(client);
     const size_t row = AGENCY_ID_BYTES + 8;
     for (size_t at = 0; at < older.size; at += row) {
@@ -308,7 +310,7 @@ static void older_forms_add(struct engine *engine, struct client *client, const 
             addressed &= client->principal.role != BY_API || principal_addresses(engine, &client->principal, name);
             buf_put_raw(&ids, older.data + other, AGENCY_ID_BYTES);
         }
-        const bool wrong = first && addressed && older_form_add(engine, client, user, current, get_be64(cursor), reason);
+        const bool wrong = first && addressed && older_form_add(engine, client, user, current, get_be64(cursor), ask);
         if (first) buf_put(wrong ? &correcting->behind : &correcting->spared, bytes_of_buf(&ids));
         correcting->behind.failed |= ids.failed;
         buf_free(&ids);
@@ -545,7 +547,7 @@ static enum err forms_make(struct engine *engine, struct client *client, const s
     correcting->forms = calloc(CORRECTION_FORMS_MAX + 1, sizeof *correcting->forms);
     enum err err = correcting->forms ? buf_result(&older) : ERR_MEMORY;
     if (err == OK) err = item_make(engine, client, ask, before, first_ms + (older.size > 0 ? CORRECTION_FORMS_MAX : 0));
-    if (err == OK) older_forms_add(engine, client, user, before, bytes_of_buf(&older), ask->reason);
+    if (err == OK) older_forms_add(engine, client, user, before, bytes_of_buf(&older), ask);
     buf_free(&older);
     if (err != OK || correcting->behind.failed || correcting->spared.failed) return err != OK ? err : ERR_MEMORY;
     if (alone) return correct_kept_add(engine, correcting, user, bytes_of_buf(&correcting->item));

@@ -10,6 +10,8 @@
 #include "node/engine/holdings/objects/later.h"
 #include "node/engine/base/memory/list_facts.h"
 #include "node/engine/base/owed/owed.h"
+#include "node/engine/holdings/objects/originals.h"
+#include "node/formats/stix/correction.h"
 
 #include <string.h>
 
@@ -69,6 +71,20 @@ static bool restricts_listed(struct engine *engine, struct list_id list, const s
     return false;
 }
 
+/* A kept event went to B, is then corrected or imported again, and goes to C. That copy has a later date, but takes nothing back,
+   and B's follows the original by itself (publish/kept_follow.h). */
+static bool is_further_copy(struct engine *engine, const struct item *item, unsigned flags) {
+    struct object_view earlier, original;
+    SCOPED struct buf room = {};
+    if (publisher_of(engine)->hit_count < 2 || (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED))) return false;
+    if (!originals_find(engine, item->id, &original) || originals_outdated(&original.item, item)) return false;
+    if (object_view_newest(engine, &earlier, item->id, engine->agency_id) != OK) return false;
+    buf_put(&room, earlier.encoded); /* its page may leave the cache */
+    earlier.author = engine->agency_id;
+    return item_decode(&earlier.item, bytes_of_buf(&room)) == OK && item->modified_ms >= earlier.item.modified_ms &&
+           !later_restricts(&earlier.item, item) && !correction_is(item->text) && originals_of(engine, &earlier, &original);
+}
+
 enum address_effect narrow_effect(struct engine *engine, const struct publication *publication, const struct item *item,
                                   unsigned flags) {
     const struct publisher *publisher = publisher_of(engine);
@@ -83,6 +99,7 @@ enum address_effect narrow_effect(struct engine *engine, const struct publicatio
         if (store_item(engine->store, publisher->hits[i], &head, &held, &encoded) == OK && bytes_equal(held.id, item->id) &&
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(&publication->user, &held))
             return EFFECT_NONE;
+    if (is_further_copy(engine, item, flags)) return EFFECT_NONE;
     if (flags & CONTROL_ITEM_CONVERTED) return EFFECT_CONVERTED;
     return flags & CONTROL_ITEM_AGAIN ? EFFECT_AGAIN : EFFECT_NARROWS;
 }
