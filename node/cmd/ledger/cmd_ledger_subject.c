@@ -271,6 +271,9 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
     buf_put_text(out, "\n");
     rows_text(out, subject, "batches that carried it:", KINDS_BLOCK);
+    buf_put_text(out,
+                 "  (with those of a held object's recalled versions. If the object is no longer held, its batches may be missing: "
+                 "`comity recall status VALUE` names the recipients)\n");
     rows_text(out, subject, "who searched for it:", KINDS_LOOK);
     rows_text(out, subject, "erased before:", KINDS_ERASE);
     if (reasons_count(subject) > 0) rows_text(out, subject, "named in a reason; " REASONS_STAY ":", KINDS_REASON);

@@ -1,4 +1,5 @@
 /* The parts and copies of a kept MISP event follow it, whichever node changes it, and whenever that node crashes. */
+#include "tests/world/helpers/talking.h"
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -176,12 +177,38 @@ static void test_a_further_group_takes_nothing_away(void **state) {
     world_close(world);
 }
 
+/* Shares the event at A. Returns the id of that publication. */
+static struct talk_id share(struct world *world, const char *to) {
+    const struct talk_id id = talk_id_in(world_must(world, A, "share " HEAD " --to %s --json", to), "publication");
+    world_run(world, 5 * SECOND);
+    return id;
+}
+
+static void publication_recall(struct world *world, size_t node, struct talk_id id) {
+    world_must(world, node, "publication recall %s --reason 'the wrong partner'", id.text);
+    world_run(world, MINUTE);
+}
+
+static void test_the_ledger_names_who_had_a_recalled_copy(void **state) {
+    struct world *world = *state = world_open(2, 7);
+    const size_t nodes[] = {A, sibling_add(world)};
+    keep(world, A, "3", "flat.example", 600);
+    publication_recall(world, A, share(world, "b"));
+    assert_false(world_finds(world, B, "mud.example"));
+    for (size_t i = 0; i < countof(nodes); i++) {
+        talk_has(world_must(world, nodes[i], "ledger subject mud.example"), "to=b");
+        talk_has(world_must(world, nodes[i], "ledger subject mud.example"), "recall status");
+    }
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_a_sibling_takes_its_copies_back),
                                        world_test(test_an_import_at_another_node),
                                        world_test(test_raising_outlasts_a_crash),
                                        world_test(test_a_further_partner_takes_no_correction_away),
                                        world_test(test_a_further_group_takes_nothing_away),
+                                       world_test(test_the_ledger_names_who_had_a_recalled_copy),
                                        world_test(test_an_event_is_changed_raised_and_imported_again),
                                        world_test_in_turns(test_an_event_is_changed_raised_and_imported_again)};
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -10,6 +10,10 @@
 #include "node/engine/base/ledger/ledger.h"
 #include "node/engine/holdings/recall/recalls.h"
 #include "node/control/requests_ledger.h"
+#include "node/engine/holdings/objects/recall_rows.h"
+#include "node/engine/holdings/recall/receipts/recalled.h"
+#include "node/formats/misp/misp_put.h"
+#include "node/formats/values/stixid.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -56,17 +60,43 @@ void subject_look_free(struct subject_look *look) {
 
 /* --- results --- */
 
-static void held_found(struct subject_look *look, const struct frame *frame) {
+enum err subject_blocks_each(struct engine *engine, const struct told_held *told, subject_block_visit *visit, void *context) {
+    struct object_recall recall = {};
+    struct item item;
+    char observed[MISP_ID_BYTES];
+    visit(context, told->node_id, told->seq, nullptr);
+    if (told->seq == 0 || item_decode(&item, told->encoded) != OK) return OK;
+    visit(context, told->node_id, recall_first_block(engine, told->node_id, told->seq, nullptr), nullptr);
+    enum err err = object_recall_get(engine, item.id, &recall);
+    misp_id(observed, MISP_OBSERVED, stixid_uuid(item.id)); /* as which a stale value of the archive is shared */
+    if (err == OK && bytes_equal_text(item.type, "indicator")) err = object_recall_get(engine, bytes_of_text(observed), &recall);
+    for (size_t i = 0; err == OK && i < recall.count; i++) {
+        const struct own_block *block = &recall.blocks[i].block;
+        visit(context, block->node_id, block->seq, &recall.blocks[i].source);
+        visit(context, block->node_id, recall_first_block(engine, block->node_id, block->seq, nullptr), &recall.blocks[i].source);
+    }
+    object_recall_free(&recall);
+    return err;
+}
+
+static void block_note(void *context, const uint8_t *node_id, uint64_t seq, const struct secrecy *) {
+    struct subject_look *look = context;
+    uint8_t block[BLOCK_BYTES];
+    memcpy(block, node_id, NODE_ID_BYTES);
+    put_be64(block + NODE_ID_BYTES, seq);
+    if (!ids_have(bytes_of_buf(&look->blocks), block, sizeof block)) buf_put_raw(&look->blocks, block, sizeof block);
+}
+
+static void held_found(struct engine *engine, struct subject_look *look, const struct frame *frame) {
     struct told_held told;
-    uint8_t cursor[8], block[BLOCK_BYTES];
+    uint8_t cursor[8];
     if (!told_held_read(&told, frame->body)) return;
     put_be64(cursor, told.cursor);
     /* Skip an item that the index has already yielded, under any interpretation of the value. */
     if (ids_have(bytes_of_buf(&look->cursors), cursor, sizeof cursor)) return;
     if (look->part == SUBJECT_INDEX) buf_put_raw(&look->cursors, cursor, sizeof cursor);
-    memcpy(block, told.node_id, NODE_ID_BYTES);
-    put_be64(block + NODE_ID_BYTES, told.seq);
-    if (!ids_have(bytes_of_buf(&look->blocks), block, sizeof block)) buf_put_raw(&look->blocks, block, sizeof block);
+    const enum err err = subject_blocks_each(engine, &told, block_note, look);
+    if (err != OK) look->err = err;
     look->found(look->context, look, frame);
 }
 
@@ -91,12 +121,12 @@ static void row_found(struct subject_look *look, const struct frame *frame) {
 }
 
 /* Processes the replies queued for the internal client. `counts` receives the numbers in the final reply (FRAME_ANSWER_DONE). */
-static void answers_take(struct subject_look *look, uint64_t *counts, size_t count) {
+static void answers_take(struct engine *engine, struct subject_look *look, uint64_t *counts, size_t count) {
     struct bytes left = bytes_of_buf(&look->client.channel.out);
     struct frame frame;
     for (size_t used; frame_parse(left, &frame, &used) == OK; left = bytes_of(left.data + used, left.size - used)) {
         struct pack_reader error = pack_reader_of(frame.body);
-        if (frame.type == FRAME_ANSWER_HELD) held_found(look, &frame);
+        if (frame.type == FRAME_ANSWER_HELD) held_found(engine, look, &frame);
         if (frame.type == FRAME_ANSWER_LEDGER) row_found(look, &frame);
         if (frame.type == FRAME_ANSWER_DONE && !told_counts_read(counts, count, frame.body)) look->err = ERR_FORMAT;
         if (frame.type != FRAME_ANSWER_ERROR) continue;
@@ -115,7 +145,7 @@ static void index_turn(struct engine *engine, struct subject_look *look) {
     const struct ask_values ask = {observables_list(&list, look->meanings.list, look->meanings.count)};
     const struct frame frame = {.type = FRAME_ASK_SUBJECT, .record = &ask, .fd = -1};
     look->err = ledger_ask_subject(engine, &look->client, &frame);
-    answers_take(look, counts, 2);
+    answers_take(engine, look, counts, 2);
     look->more = counts[1] != 0;
     look->part = SUBJECT_TEXTS;
 }
@@ -126,7 +156,7 @@ static void texts_turn(struct engine *engine, struct subject_look *look) {
     const struct ask_values ask = {ledger_scan_question(&list, look->next, bytes_of_buf(&look->value))};
     const struct frame frame = {.type = FRAME_ASK_SUBJECT, .record = &ask, .fd = -1};
     look->err = ledger_ask_subject(engine, &look->client, &frame);
-    answers_take(look, counts, 4);
+    answers_take(engine, look, counts, 4);
     look->next = counts[2];
     look->read += counts[3];
     if (look->next == 0) look->part = SUBJECT_KEPT;
@@ -218,7 +248,7 @@ static void rows_turn(struct engine *engine, struct subject_look *look) {
     } else {
         ledger_ask_pump(engine, &look->client);
     }
-    answers_take(look, counts, 2);
+    answers_take(engine, look, counts, 2);
 }
 
 enum err subject_look_turn(struct engine *engine, struct subject_look *look) {

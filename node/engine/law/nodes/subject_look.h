@@ -7,7 +7,9 @@
 #include "node/engine/base/runtime/connection.h"
 #include "node/engine/base/ledger/subject_rules.h"
 
+struct secrecy;
 struct subject_look;
+struct told_held;
 
 /* Called for each match. The frame is an ANSWER_HELD (an object, a message, or an entry of another store), an ANSWER_KEPT (an
    object kept only for a court) or an ANSWER_LEDGER (a ledger row). */
@@ -38,5 +40,10 @@ struct subject_look *subject_look_new(struct engine *engine, struct bytes value,
 void subject_look_free(struct subject_look *look);
 /* Runs one step of the search for this node's data about a value or person. ERR_BUSY: there is more to do. */
 enum err subject_look_turn(struct engine *engine, struct subject_look *look);
+
+/* Visits the blocks that carried a found object: its own, and those from which this agency has recalled a version or a shared copy
+   of it. A replacement comes with the block that it replaces. `source` is null for the object's own. Reads no page. */
+typedef void subject_block_visit(void *context, const uint8_t *node_id, uint64_t seq, const struct secrecy *source);
+enum err subject_blocks_each(struct engine *engine, const struct told_held *told, subject_block_visit *visit, void *context);
 
 #endif

@@ -33,6 +33,7 @@ bool findings_begin(struct findings *out, struct bytes value, size_t most) {
 void findings_free(struct findings *findings) {
     for (size_t i = 0; i < findings->count; i++) {
         buf_free(&findings->held[i].encoded);
+        buf_free(&findings->held[i].blocks);
         buf_free(&findings->held[i].readers);
         buf_free(&findings->held[i].version_readers);
     }
@@ -245,6 +246,26 @@ void findings_read(struct findings *findings, struct bytes document, uint64_t *t
 
 /* --- ledger rows --- */
 
+static bool is_own_block(const struct subject_object *held, struct bytes node, uint64_t seq) {
+    return held->seq == seq && bytes_equal(node, bytes_of(held->node_id, NODE_ID_BYTES));
+}
+
+static bool was_in_block(const struct subject_object *held, struct bytes node, uint64_t seq) {
+    for (size_t at = 0; at + NODE_ID_BYTES + 8 <= held->blocks.size; at += NODE_ID_BYTES + 8)
+        if (get_be64(held->blocks.data + at + NODE_ID_BYTES) == seq &&
+            bytes_equal(node, bytes_of(held->blocks.data + at, NODE_ID_BYTES)))
+            return true;
+    return is_own_block(held, node, seq);
+}
+
+void findings_block(struct findings *findings, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    struct subject_object *held = &findings->held[findings->count - 1];
+    if (was_in_block(held, bytes_of(node_id, NODE_ID_BYTES), seq)) return;
+    buf_put_raw(&held->blocks, node_id, NODE_ID_BYTES);
+    buf_put_u64(&held->blocks, seq);
+    findings->memory_failed |= held->blocks.failed;
+}
+
 enum subject_match findings_in_row(const struct findings *findings, const struct disclosure_row *row,
                                    const struct disclosure_record *record) {
     const struct bytes details = bytes_of_buf(&record->details);
@@ -253,8 +274,7 @@ enum subject_match findings_in_row(const struct findings *findings, const struct
     enum subject_match match = subject_in_row(&findings->meanings, details, record->salt);
     if (!subject_row_block(row, details, node_id, &seq)) return match;
     for (size_t i = 0; i < findings->count && match != SUBJECT_EXACT; i++)
-        if (!findings->held[i].unread && findings->held[i].seq == seq &&
-            memcmp(findings->held[i].node_id, node_id, NODE_ID_BYTES) == 0)
+        if (!findings->held[i].unread && was_in_block(&findings->held[i], bytes_of(node_id, NODE_ID_BYTES), seq))
             match = findings->held[i].named ? SUBJECT_EXACT : SUBJECT_SIMILAR_NAME;
     return match;
 }
@@ -280,10 +300,10 @@ void findings_readers(struct findings *findings, const struct disclosure_record 
     const uint64_t seq = ledger_details_uint(details, "seq");
     for (struct subject_object *held = findings->held; held < findings->held + findings->count; held++) {
         if (held->own_record) continue;
-        bool here = held->seq == seq && bytes_equal(node, bytes_of(held->node_id, NODE_ID_BYTES));
+        bool here = is_own_block(held, node, seq);
         bool before = false;
         if (!here && item_decode(&item, bytes_of_buf(&held->encoded)) == OK) {
-            here = ledger_details_asked(details, record->salt, 0, item.id);
+            here = was_in_block(held, node, seq) || ledger_details_asked(details, record->salt, 0, item.id);
             before = row.time_ms < item.modified_ms && row.time_ms < held->arrived_ms;
         }
         if (here) readers_add(findings, &held->readers, details);
@@ -406,7 +426,7 @@ static void linked_take(struct links *links, const struct findings *by_link, str
     *place = *found;
     place->linked = true;
     place->match = (struct particular_match){0};
-    found->encoded = found->readers = found->version_readers = (struct buf){0};
+    found->encoded = found->blocks = found->readers = found->version_readers = (struct buf){0};
 }
 
 /* A photograph, a statement or an account is tied to the person's record by a relationship. */

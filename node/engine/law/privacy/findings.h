@@ -42,6 +42,7 @@ struct subject_object {
     /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
     char at[2 * NODE_ID_BYTES + 1];
     struct buf encoded;
+    struct buf blocks;          /* further ones that carried it or a recalled version of it: node id and entry number */
     struct buf readers;         /* ids of the agencies that the object was disclosed to according to the ledger, each once */
     struct buf version_readers; /* those of them that may have got this version */
 };
@@ -80,6 +81,8 @@ enum file_finding { FILE_UNCONCERNED, FILE_HAS_VALUE, FILE_HAS_LINK, FILE_UNREAD
 void findings_file(struct findings *findings, const struct told_held *told, enum file_finding how);
 /* Adds a reply to the listed request at this index, or a note or file that answers it. It need not name the person. */
 void findings_answer(struct findings *findings, size_t request, const struct told_held *told);
+/* Notes a further block that carried the object which was added last. */
+void findings_block(struct findings *findings, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 /* What this node has at this cursor, if that is listed. */
 const struct subject_object *findings_at(const struct findings *findings, uint64_t cursor);
 

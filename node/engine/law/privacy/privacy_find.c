@@ -44,16 +44,22 @@ bool privacy_sees_object(const struct privacy_search *search, const struct item 
 
 /* --- objects --- */
 
+static void block_take(void *context, const uint8_t *node_id, uint64_t seq, const struct secrecy *source) {
+    if (!source || privacy_sees(context, *source)) findings_block(current(context), node_id, seq);
+}
+
 static void held_take(struct privacy_search *search, const struct frame *frame) {
     struct findings *findings = current(search);
     struct told_held told;
     struct item item;
     if (!told_held_read(&told, frame->body) || item_decode(&item, told.encoded) != OK) return;
     if (!privacy_sees_object(search, &item, told.agency_id)) return;
+    const size_t before = findings->count;
     if (findings->at[0])
         findings_elsewhere(findings, &told, frame->type == FRAME_ANSWER_KEPT);
     else
         (frame->type == FRAME_ANSWER_KEPT ? findings_kept : findings_stored)(findings, &told);
+    if (findings->count > before && subject_blocks_each(search->engine, &told, block_take, search) != OK) findings->more = true;
 }
 
 static void found_here(void *search, const struct subject_look *look, const struct frame *frame) {
