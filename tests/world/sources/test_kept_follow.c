@@ -202,6 +202,28 @@ static void test_the_ledger_names_who_had_a_recalled_copy(void **state) {
     world_close(world);
 }
 
+/* A serves the guest, and the recalls are made at the other node. */
+static void test_a_sibling_says_what_it_knows_of_a_guest(void **state) {
+    struct world *world = *state = world_open(2, 9);
+    const size_t sibling = sibling_add(world);
+    world_must(world, A, "config set web.guests 127.0.0.1:8444");
+    world_must(world, A, "guest add far.example");
+    world_publish(world, A, "other.example", "green", "b");
+    world_must(world, A, "recall other.example --reason wrong");
+    keep(world, A, "3", "flat.example", 600);
+    const struct talk_id partners = share(world, "b"), guests = share(world, "far.example");
+    world_run(world, MINUTE);
+    talk_has(world_must(world, sibling, "recall status --json"), "\"complete\":true");
+    publication_recall(world, sibling, partners);
+    talk_has(world_must(world, sibling, "recall status " SECOND_ID), "kept: another publication");
+    publication_recall(world, sibling, guests);
+    assert_null(strstr(world_must(world, sibling, "recall status " SECOND_ID), "kept: another publication"));
+    talk_has(world_must(world, sibling, "recall status --json"), "\"complete\":false");
+    talk_has(world_said(world), "serves a guest");
+    talk_has(world_must(world, A, "recall status --json"), "\"complete\":true");
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_a_sibling_takes_its_copies_back),
                                        world_test(test_an_import_at_another_node),
@@ -209,6 +231,7 @@ int main(void) {
                                        world_test(test_a_further_partner_takes_no_correction_away),
                                        world_test(test_a_further_group_takes_nothing_away),
                                        world_test(test_the_ledger_names_who_had_a_recalled_copy),
+                                       world_test(test_a_sibling_says_what_it_knows_of_a_guest),
                                        world_test(test_an_event_is_changed_raised_and_imported_again),
                                        world_test_in_turns(test_an_event_is_changed_raised_and_imported_again)};
     return cmocka_run_group_tests(tests, NULL, NULL);

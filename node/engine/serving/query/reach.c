@@ -14,7 +14,7 @@
 #include "node/engine/base/policy/permission_row.h"
 #include "node/engine/base/policy/secrecy_of.h"
 #include "node/engine/serving/query/why.h"
-#include "node/engine/holdings/recall/receipts/receipts.h"
+#include "node/engine/holdings/recall/receipts/recall_guests.h"
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/engine/sharing/exchange/exchange.h"
@@ -249,6 +249,7 @@ struct recall_view {
     struct engine *engine;
     const struct principal *principal;
     struct document_rows receipts;
+    struct bytes id;
     struct buf reason;
     uint64_t since_ms, waiting;
 };
@@ -259,8 +260,9 @@ static void receipt_put(void *context, const struct recall_reader *reader) {
     if (reader->maker) return;
     recalled->waiting += reader->outlook == OUTLOOK_AWAITED;
     if (recalled->receipts.count == RECEIPTS_MAX) return;
+    const bool keeps = recall_guest_keeps(recalled->engine, reader, recalled->id);
     document_row(&recalled->receipts, KEY("agency", reader->agency ? reader->agency : CONTROL_NAMELESS),
-                 KEY("erased_ms", receipt->erased_ms), KEY("state", reader->state),
+                 KEY("erased_ms", receipt->erased_ms), KEY("state", keeps ? RECALL_GUEST_KEEPS : reader->state),
                  KEY("through", receipt->index != RECEIPT_DIRECT ? AGENCY(recalled->engine, receipt->via) : ""),
                  KEY("withdrawn_ms", receipt->withdrawn_ms));
 }
@@ -296,7 +298,7 @@ static enum err copy_take(struct engine *engine, const struct principal *princip
 
 enum err reach_ask_object(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
-    struct recall_view recalled = {.engine = engine, .principal = &client->principal};
+    struct recall_view recalled = {.engine = engine, .principal = &client->principal, .id = ask->name};
     struct object_view view;
     struct buf document = {0};
     char id[ITEM_ID_BYTES_MAX + 1];

@@ -118,6 +118,28 @@ def one_recall_after_another(place):
 
 
 @story
+def kept_through_another_publication(place):
+    """A value went to two guests, and the publication for one of them is recalled."""
+    a, = hosts(place, "agency.a")
+    far, wrong, both = Guest(a, "cert.far"), Guest(a, "cert.wrong"), indicator("both.example")
+    first, _ = (publish(a, [both], "green", "--to", name, "--json").value["publication"] for name in ("cert.wrong", "cert.far"))
+    for guest in far, wrong:
+        guest.comes_to(["both.example"], "each has it")
+    good(a, "publication", "recall", first, "--reason", "a mistake")
+    wrong.comes_to([], "one loses it")
+    far.comes_to(["both.example"], "the other keeps it")
+
+    def states():
+        return {(row["agency"], row["state"]) for row in a("recall", "status", both["id"], "--json").value["receipts"]}
+
+    wanted = {("cert.far", "kept: another publication"), ("cert.wrong", "guest: fetched the deletion; cannot confirm")}
+    must(lambda: wanted <= states(), 20, "the status says so", states)
+    good(a, "recall", both["id"], "--reason", "a mistake")
+    far.comes_to([], "then it loses the value too")
+    check("kept" not in good(a, "recall", "status", "both.example"), "and keeps nothing", states())
+
+
+@story
 def a_report_alone(place):
     """A report gives an event its title. So the guest has fetched it, and its recall waits for the next pull."""
     a, = hosts(place, "agency.a")

@@ -1,6 +1,7 @@
 #include "node/engine/holdings/recall/receipts/recall_guests.h"
 
 #include "node/base/ids.h"
+#include "node/engine/holdings/objects/ends.h"
 #include "node/engine/holdings/objects/guest_objects.h"
 #include "node/engine/holdings/objects/recall_rows.h"
 
@@ -95,4 +96,18 @@ enum guest_hold recall_guests_hold(struct engine *engine, const uint8_t node_id[
     const enum err err = guest_fetched_each(engine, node_id, looking.first.block, fetched_tell, &looking);
     buf_free(&looking.told);
     return err == OK ? looking.worst : GUEST_HOLDS;
+}
+
+bool recall_guest_keeps(struct engine *engine, const struct recall_reader *reader, struct bytes id) {
+    const bool had = reader->concealed && reader->unknown && reader->outlook != OUTLOOK_ERASED;
+    const struct guest_row *guest = had ? guest_named(engine, bytes_of_text(reader->agency)) : nullptr;
+    const struct stored_version *kept =
+        guest ? guest_version(engine, guest->line.id, stored_versions(engine, id), engine->agency_id) : nullptr;
+    if (!kept) return false;
+    /* A later version, such as a correction, is not what was recalled. */
+    const uint64_t modified_ms = kept->version.modified_ms;
+    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, id});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].modified_ms >= modified_ms) return true;
+    return false;
 }

@@ -11,5 +11,8 @@ enum err recall_guests(struct engine *engine, struct own_block block, recall_rea
    cannot be read counts as held. */
 enum guest_hold recall_guests_hold(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                                    const struct recall *recall);
+/* Is the reader a guest that has a recalled version of this object again, through another publication? Reads pages. */
+bool recall_guest_keeps(struct engine *engine, const struct recall_reader *reader, struct bytes id);
+#define RECALL_GUEST_KEEPS "kept: another publication"
 
 #endif

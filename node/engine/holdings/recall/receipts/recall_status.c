@@ -9,7 +9,9 @@
 #include "node/engine/holdings/objects/recall_rows.h"
 #include "node/engine/holdings/recall/ends/orders.h"
 #include "node/engine/holdings/recall/ends/belongings.h"
-#include "node/engine/holdings/recall/receipts/receipts.h"
+#include "node/engine/holdings/objects/guest_objects.h"
+#include "node/engine/base/runtime/guest_rows.h"
+#include "node/engine/holdings/recall/receipts/recall_guests.h"
 #include "node/engine/holdings/recall/recalls.h"
 #include "node/engine/base/runtime/request_answers.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -37,6 +39,7 @@ struct status {
     struct bytes reason;
     struct document_rows recalls; /* without an id: when and why each listed block was recalled */
     struct buf named;             /* struct named: the blocks from which objects were recalled lately */
+    struct buf ids;               /* of the objects that are asked about, as MessagePack */
     size_t looked;
     bool carried; /* one of the objects has `left` by a one-way link */
     struct carried_left left;
@@ -54,10 +57,13 @@ static void row_put(void *context, const struct recall_reader *reader) {
     if (!reader->concealed) hex_encode(hex, bytes_of(receipt->node_id, NODE_ID_BYTES));
     hex_encode(via, bytes_of(receipt->via, AGENCY_ID_BYTES));
     const char *through = engine_agency(status->engine, receipt->via) ? engine_agency_name(status->engine, receipt->via) : via;
+    bool keeps = false;
+    for (struct pack_reader ids = pack_reader_of(bytes_of_buf(&status->ids)); !keeps && ids.cursor.left > 0;)
+        keeps = recall_guest_keeps(status->engine, reader, pack_read_str(&ids));
     document_map(&status->rows, KEY("agency", reader->agency ? reader->agency : "(no longer pinned)"), KEY("block", status->block),
                  KEY("erased_ms", receipt->erased_ms), KEY("node", hex), KEY("objects", receipt->count),
-                 KEY("state", reader->state), KEY("through", receipt->index != RECEIPT_DIRECT ? through : ""),
-                 KEY("withdrawn_ms", receipt->withdrawn_ms));
+                 KEY("state", keeps ? RECALL_GUEST_KEEPS : reader->state),
+                 KEY("through", receipt->index != RECEIPT_DIRECT ? through : ""), KEY("withdrawn_ms", receipt->withdrawn_ms));
     status->row_count++;
     status->waiting += reader->outlook == OUTLOOK_AWAITED;
     status->silent += recall_reader_silent(reader);
@@ -128,6 +134,38 @@ static enum err due_put(struct status *status, const struct recall_due *due) {
     return block_put(status, due->block, due->noted_ms);
 }
 
+struct serving {
+    struct engine *engine;
+    const uint8_t *node_id;
+    bool concerned;
+};
+
+static void served_look(void *context, const struct recall_reader *reader) {
+    struct serving *serving = context;
+    const struct guest_row *guest = guest_named(serving->engine, bytes_of_text(reader->agency));
+    serving->concerned |= guest && memcmp(guest->line.node_id, serving->node_id, NODE_ID_BYTES) == 0;
+}
+
+static bool served_visit(void *context, struct own_block block, const struct own_recall *) {
+    struct serving *serving = context;
+    serving->concerned |= recall_guests(serving->engine, block, served_look, serving) != OK;
+    return !serving->concerned;
+}
+
+/* Only the node that serves a guest knows whether a deletion still waits for it. */
+static enum err serving_put(struct status *status, const uint8_t *node_id) {
+    const struct guest_rows *guests = guest_rows_of(status->engine);
+    struct serving serving = {.engine = status->engine, .node_id = node_id};
+    bool serves = false;
+    for (size_t i = 0; i < guests->count; i++) serves |= memcmp(guests->rows[i].line.node_id, node_id, NODE_ID_BYTES) == 0;
+    if (!serves || memcmp(node_id, status->engine->node_id, NODE_ID_BYTES) == 0) return OK;
+    const enum err err = recalled_each(status->engine, served_visit, &serving);
+    status->block = 0;
+    if (serving.concerned)
+        own_row_put(status, node_id, (struct recall_reader){.state = "serves a guest: ask there", .outlook = OUTLOOK_DOUBTED});
+    return err;
+}
+
 /* The oldest recalled blocks that some reader has not erased, and the own nodes that have yet to recall theirs. */
 static enum err unfinished_put(struct status *status) {
     const struct recalls *recalls = recalls_of(status->engine);
@@ -140,6 +178,7 @@ static enum err unfinished_put(struct status *status) {
         if (awaited_from(status->engine, node->id)) own_node_put(status, node->id, "not reached");
         /* A lost node's recalls are taken over when it is revoked. */
         if (!node->revoked && inherited_from(status->engine, node->id)) own_node_put(status, node->id, NOT_KNOWN);
+        if (err == OK) err = serving_put(status, node->id);
     }
     lagging_put(status, MEMORY_ARRIVING);
     return err;
@@ -201,6 +240,8 @@ static void object_gather(struct gathering *all, struct bytes id) {
     if (all->err == OK) all->err = stored_await(engine, id, all->recall, &known);
     if (all->err == OK && known) all->err = parts_get(engine, id, all->recall);
     if (!all->status->carried) all->status->carried = carried_left_get(engine, id, &all->status->left) == OK;
+    pack_write_str(&all->status->ids, id);
+    if (all->err == OK) all->err = buf_result(&all->status->ids);
     all->ordered |= ordered;
     all->known |= known;
 }
@@ -272,6 +313,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
     }
     buf_free(&status.rows);
     buf_free(&status.named);
+    buf_free(&status.ids);
     buf_free(&status.recalls.values);
     object_recall_free(&recall);
     return err;
