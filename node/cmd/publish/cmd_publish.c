@@ -351,9 +351,10 @@ static enum outcome work_open(struct work *work, int *fd) {
 }
 
 static enum outcome reading_options(struct work *work, const struct invocation *invocation) {
-    enum outcome outcome = invocation->command == &cmd_publish || invocation->command == &cmd_lint
-                               ? still_recalled_options(&work->recalled, invocation)
-                               : OUTCOME_SUCCESS;
+    enum outcome outcome =
+        invocation->command == &cmd_publish || invocation->command == &cmd_lint || strcmp(invocation->command->name, "share") == 0
+            ? still_recalled_options(&work->recalled, invocation)
+            : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &work->columns, &work->layouts);
     if (outcome == OUTCOME_SUCCESS) outcome = table_options_age(invocation, &work->send.options);
     return outcome == OUTCOME_SUCCESS ? budget_options(invocation, &work->budget) : outcome;

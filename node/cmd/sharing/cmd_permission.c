@@ -8,6 +8,7 @@
 #include "node/cmd/cli/wholes.h"
 #include "node/control/requests_sharing.h"
 #include "node/cmd/publish/cmd_publish.h"
+#include "node/cmd/publish/still_recalled.h"
 #include "node/client/kept_read.h"
 #include "node/cmd/cli/consent.h"
 #include "node/formats/values/stixid.h"
@@ -186,6 +187,7 @@ static enum outcome kept_publish(const struct invocation *invocation, const stru
     enum outcome outcome = audience_options(invocation, &request);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (strcmp(request.to, LIST_SELF) == 0) return command_usage(invocation, "it is kept for this agency already: name partners");
+    request.recalled_too = command_has(invocation, "recalled-too");
     document_each(account, "restricted", stays_tell, &invocation);
     document_each(account, "left_out", stays_tell, &invocation);
     if (kept->text.size == 0) return command_fail(invocation, OUTCOME_REFUSED, "nothing of it may go, and nothing was shared");
@@ -213,8 +215,10 @@ static enum outcome kept_fetch(const struct invocation *invocation, bool whole, 
 static enum outcome pass_on(const struct invocation *invocation, bool whole) {
     struct ask_share ask = {.object = bytes_of_text(invocation->arguments[0]), .author = dealing_value(invocation, "from")};
     struct buf names = {0};
-    if (command_has(invocation, "texts") || command_has(invocation, "files") || command_has(invocation, "own-source"))
-        return command_usage(invocation, "--texts, --files and --own-source are for what this agency keeps for itself");
+    if (command_has(invocation, "texts") || command_has(invocation, "files") || command_has(invocation, "own-source") ||
+        command_has(invocation, "again") || command_has(invocation, "recalled-too"))
+        return command_usage(
+            invocation, "--texts, --files, --again, --recalled-too and --own-source are for what this agency keeps for itself");
     enum outcome outcome = dealing_names(invocation, "to", command_value(invocation, "to"), &names);
     ask.readers = dealing_list(&names);
     const struct ask_whole all = {.verb = asked_text("share"), .id = ask.object, .readers = ask.readers, .other = ask.author};
@@ -243,6 +247,8 @@ static const struct command_option share_options[] = {
     {"alone", NULL, "of a report, only the report, without the objects that it lists"},
     {"texts", NULL, "of a kept MISP event, also the texts and reports"},
     {"files", NULL, "of a kept MISP event, also the attachments and samples"},
+    STILL_RECALLED_OPTION,
+    {"recalled-too", NULL, "of what is kept, also the parts that were shared and recalled"},
     FILE_UNREAD_OPTION(NULL),
     OWN_SOURCE_OPTION(NULL),
     REASON_OPTION,

@@ -202,6 +202,36 @@ static void test_the_ledger_names_who_had_a_recalled_copy(void **state) {
     world_close(world);
 }
 
+static void test_what_was_recalled_is_shared_on_purpose(void **state) {
+    struct world *world = *state = world_open(3, 8);
+    keep(world, A, "3", "flat.example", 600);
+    publication_recall(world, A, share(world, "b"));
+    talk_has(world_must(world, A, "share " HEAD " --to c"), "--recalled-too");
+    world_must(world, A, "share " HEAD " --to c --again " SECOND_ID);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "flat.example") && !world_finds(world, C, "mud.example"));
+    world_must(world, A, "share " HEAD " --to c --recalled-too");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "flat.example") && world_finds(world, C, "mud.example"));
+    assert_false(world_finds(world, B, "flat.example") || world_finds(world, B, "mud.example"));
+    world_close(world);
+}
+
+/* The later copy went to the wrong partner. */
+static void test_the_recall_of_a_further_copy_spares_the_first(void **state) {
+    struct world *world = *state = world_open(4, 10);
+    keep(world, A, "3", "flat.example", 600);
+    (void)share(world, "b");
+    world_must(world, A, "correct " SECOND_ID " --set value=fixed.example --reason typo");
+    world_run(world, 5 * SECOND);
+    publication_recall(world, A, share(world, "c"));
+    assert_true(world_finds(world, B, "fixed.example") && !world_finds(world, C, "fixed.example"));
+    world_must(world, A, "share " HEAD " --to d --recalled-too");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "fixed.example") && world_finds(world, D, "fixed.example"));
+    world_close(world);
+}
+
 /* A serves the guest, and the recalls are made at the other node. */
 static void test_a_sibling_says_what_it_knows_of_a_guest(void **state) {
     struct world *world = *state = world_open(2, 9);
@@ -231,6 +261,8 @@ int main(void) {
                                        world_test(test_a_further_partner_takes_no_correction_away),
                                        world_test(test_a_further_group_takes_nothing_away),
                                        world_test(test_the_ledger_names_who_had_a_recalled_copy),
+                                       world_test(test_what_was_recalled_is_shared_on_purpose),
+                                       world_test(test_the_recall_of_a_further_copy_spares_the_first),
                                        world_test(test_a_sibling_says_what_it_knows_of_a_guest),
                                        world_test(test_an_event_is_changed_raised_and_imported_again),
                                        world_test_in_turns(test_an_event_is_changed_raised_and_imported_again)};
