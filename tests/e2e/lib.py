@@ -697,10 +697,15 @@ class Place:
     def check_logs(self):
         """No process may have crashed or been found out by a sanitiser, even if its restart hid it from the story."""
         signs = ["AddressSanitizer", "LeakSanitizer", "runtime error:"] + ([] if self.kills else ["was killed by signal", "was ended by signal"])
-        bad = ["%s: %s" % (node.name, line.rstrip()) for node in self.nodes if os.path.exists(node.log_path)
-               for line in node.log().splitlines() if any(sign in line for sign in signs) and not any(part in line for part in self.known)]
+        bad = []
+        for node in self.nodes:
+            lines = node.log().splitlines() if os.path.exists(node.log_path) else []
+            for at, line in enumerate(lines):
+                if any(sign in line for sign in signs) and not any(part in line for part in self.known):
+                    # A failed assertion names itself in the lines before.
+                    bad += ["%s: %s" % (node.name, each) for each in lines[max(0, at - 3):at + 1]]
         if bad:
-            check(False, "no process of %s crashed" % self.name, "\n".join(bad[:20]))
+            check(False, "no process of %s crashed" % self.name, "\n".join(bad[:40]))
 
     def path(self, name, data=None):
         path = os.path.join(self.dir, name)
