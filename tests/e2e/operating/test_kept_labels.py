@@ -113,6 +113,9 @@ def alone(place):
     check_equal((read(), labels(ours)["crane.example"]), (["stork"], "TLP:GREEN"), "also after a restart, with no label written")
     check("are withheld from tools" in " ".join(ours("status").text.split()), "status says so")
     check("crane" not in ours("export", "list", "--quiet").text, "no export has it")
+    for act, listed in (("add", False), ("remove", True)):
+        check_equal(ours("never-block", act, "stork.example").code, OK, "meanwhile, never-block %s works" % act)
+        must(lambda: ("stork" in ours("export", "list", "--quiet").text) == listed, 30, "and takes effect")
 
     second.program = ours.program
     place.start(second, police, bank, link=False)

@@ -250,9 +250,7 @@ void neverblock_fresh(struct engine *engine) {
 /* Makes consumers of blocking exports start over: they may hold values that are now on the never-block list, or lack values that no
    longer are. */
 static void anew_tell(struct engine *engine) {
-    struct store_batch *batch = store_batch_new(engine->store);
-    tombstones_fence(engine, batch, 1u << POLICY_BLOCKING);
-    withdraw_commit(engine, batch);
+    tombstones_fence(engine, store_batch_new(engine->store), 1u << POLICY_BLOCKING);
     engine_settle(engine);
     neverblock_of(engine)->anew = false;
     engine_event(engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", policy_exit_name(POLICY_BLOCKING))),

@@ -295,10 +295,9 @@ static void consumers_reset(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     all->fence = false;
     all->other_fence = overrules_other_fence(engine);
+    told_put(all, batch, engine_wall_ms(engine)); /* a consumer that is reset learns of every start and end so far */
     tombstones_fence(engine, batch, 1u << POLICY_BLOCKING);
     all->own_fence = tombstones_of(engine)->fences[POLICY_BLOCKING];
-    told_put(all, batch, engine_wall_ms(engine)); /* a consumer that is reset learns of every start and end so far */
-    withdraw_commit(engine, batch);
 }
 
 void overrules_work(struct engine *engine) {

@@ -500,7 +500,6 @@ void quarantine_fence(struct engine *engine, struct store_batch *batch) {
     quarantine_of(engine)->fences++;
     quarantine_of(engine)->fence_due_ms = 0;
     tombstones_fence(engine, batch, 1u << POLICY_BLOCKING);
-    withdraw_commit(engine, batch);
 }
 
 void quarantine_pump(struct engine *engine) {

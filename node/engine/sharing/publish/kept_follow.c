@@ -18,6 +18,7 @@
 #include "node/engine/sharing/publish/kept_out.h"
 #include "node/engine/sharing/publish/outbox.h"
 #include "node/engine/holdings/recall/ends/ending.h"
+#include "node/engine/holdings/recall/recalls.h"
 #include "node/engine/holdings/recall/withdrawals/tombstones.h"
 #include "node/engine/base/runtime/rows.h"
 #include "node/engine/base/runtime/runtime.h"
@@ -387,9 +388,7 @@ static void parts_withhold(struct engine *engine, const char *why) {
     buf_free(&value);
     if (follow->withheld < follow->next) engine_wake_at(engine, err == OK ? 0 : engine_monotonic_ms(engine) + 100);
     if (weak_labels_of(engine)->count == count) return;
-    struct store_batch *batch = store_batch_new(engine->store);
-    tombstones_fence(engine, batch, (1u << POLICY_EXIT_END) - 1);
-    store_commit(engine->store, batch, 0);
+    follow->fence_due = true;
     if (count == 0)
         engine_notice(engine, "kept objects are withheld from tools and the console until their stricter label can be written: %s",
                       why);
@@ -399,8 +398,12 @@ void kept_follow_work(struct engine *engine) {
     struct kept_follow *follow = kept_follow_of(engine);
     SCOPED struct buf value = {0};
     const char *why;
+    if (follow->done < follow->next && !publisher_open(engine, &why)) parts_withhold(engine, why);
+    if (follow->fence_due && !recalls_of(engine)->writing) {
+        follow->fence_due = false;
+        tombstones_fence(engine, store_batch_new(engine->store), (1u << POLICY_EXIT_END) - 1);
+    }
     if (follow->done == follow->next) return;
-    if (!publisher_open(engine, &why)) parts_withhold(engine, why);
     /* What waits in the outbox may be a copy, or the rest of an import. */
     if (engine_monotonic_ms(engine) < follow->due_ms || outbox_awaits(engine, outbox_of(engine)->next)) {
         engine_wake_at(engine, MAX(follow->due_ms, engine_monotonic_ms(engine) + 100));

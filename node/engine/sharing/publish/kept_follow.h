@@ -40,6 +40,7 @@ struct kept_follow {
     /* Monotonic. An import stores an event in several steps, so the work waits for a pause, but not for ever. */
     uint64_t due_ms, latest_ms;
     bool failed;                    /* something could not be read, and is tried again */
+    bool fence_due;                 /* more parts are withheld than the readers know of */
     struct publication publication; /* of the raised parts */
     uint64_t recalled;              /* copies since the start */
     struct ending_wait endings;     /* the last of these recalls */

@@ -352,9 +352,7 @@ static void fence_set(struct engine *engine) {
         engine_wake_at(engine, ending->fenced_ms - FENCES_FREE * FENCE_MS);
         return;
     }
-    struct store_batch *batch = store_batch_new(engine->store);
-    tombstones_fence(engine, batch, (1u << POLICY_EXIT_END) - 1);
-    withdraw_commit(engine, batch);
+    tombstones_fence(engine, store_batch_new(engine->store), (1u << POLICY_EXIT_END) - 1);
     ending->fence_due = false;
     ending->fenced_ms = (ending->fenced_ms > now_ms ? ending->fenced_ms : now_ms) + FENCE_MS;
 }

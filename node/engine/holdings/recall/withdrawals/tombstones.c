@@ -284,6 +284,7 @@ void tombstones_fence(struct engine *engine, struct store_batch *batch, unsigned
         if ((exits >> exit) & 1) gone->fences[exit] = number;
     /* A one-way link needs no fence of its own, and 0.4.0 takes a longer row for damage. */
     rows_put_numbers(batch, ROW_KEY(ROW_FENCES), gone->fences, POLICY_ONEWAY);
+    withdraw_commit(engine, batch);
 }
 
 bool tombstones_fenced(const struct tombstones *gone, enum policy_exit exit, uint64_t at) {

@@ -165,7 +165,7 @@ void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard);
    commit may be in progress. */
 uint64_t tombstones_number(struct tombstones *gone);
 /* Makes the consumers of these output channels (bit n: enum policy_exit n) resynchronise, by placing a fence at the next number in
-   the withdrawal list. Commit the batch with withdraw_commit; no other such commit may be in progress. */
+   the withdrawal list. Commits the batch with withdraw_commit; no other such commit may be in progress. */
 void tombstones_fence(struct engine *engine, struct store_batch *batch, unsigned exits);
 /* Must a consumer resynchronise from scratch if it is at position `at` of the withdrawal list and got objects through `exit`? */
 bool tombstones_fenced(const struct tombstones *gone, enum policy_exit exit, uint64_t at);

@@ -316,7 +316,6 @@ static void tell(struct engine *engine, struct present *present) {
         return;
     }
     tombstones_fence(engine, batch, exits);
-    withdraw_commit(engine, batch);
     engine_settle(engine); /* the fence must be in effect before the log line appears */
     exits_text(text, exits);
     engine_event(engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", text)),
