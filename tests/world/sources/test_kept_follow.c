@@ -202,6 +202,31 @@ static void test_the_ledger_names_who_had_a_recalled_copy(void **state) {
     world_close(world);
 }
 
+static void corrected_and_recalled(void **state, const char *correction, const char *value) {
+    struct world *world = *state = world_open(3, 9);
+    keep(world, A, "3", "flat.example", 600);
+    const struct talk_id sent = share(world, "b");
+    world_must(world, A, "correct %s --reason typo", correction);
+    world_run(world, 5 * SECOND);
+    assert_true(world_finds(world, B, value));
+    publication_recall(world, A, sent);
+    assert_false(world_finds(world, B, value));
+    world_must(world, A, "share " HEAD " --to c");
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, C, "mud.example") || world_finds(world, C, value));
+    assert_null(strstr(world_must(world, C, "feed --json"), HEAD));
+    world_must(world, A, "share " HEAD " --to c --recalled-too");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "mud.example") && world_finds(world, C, value));
+    world_close(world);
+}
+
+static void test_a_corrected_part_stays_recalled(void **state) {
+    corrected_and_recalled(state, SECOND_ID " --set value=fixed.example", "fixed.example");
+    corrected_and_recalled(state, SECOND_ID " --tlp amber", "flat.example");
+    corrected_and_recalled(state, HEAD " --set info=Avocet", "flat.example");
+}
+
 static void test_what_was_recalled_is_shared_on_purpose(void **state) {
     struct world *world = *state = world_open(3, 8);
     keep(world, A, "3", "flat.example", 600);
@@ -261,6 +286,7 @@ int main(void) {
                                        world_test(test_a_further_partner_takes_no_correction_away),
                                        world_test(test_a_further_group_takes_nothing_away),
                                        world_test(test_the_ledger_names_who_had_a_recalled_copy),
+                                       world_test(test_a_corrected_part_stays_recalled),
                                        world_test(test_what_was_recalled_is_shared_on_purpose),
                                        world_test(test_the_recall_of_a_further_copy_spares_the_first),
                                        world_test(test_a_sibling_says_what_it_knows_of_a_guest),

@@ -3,12 +3,14 @@
 
 #include "node/engine/holdings/objects/stored.h"
 #include "node/engine/holdings/objects/holders.h"
+#include "node/engine/holdings/objects/originals.h"
 #include "node/engine/base/policy/kept.h"
 #include "node/engine/holdings/objects/register.h"
 #include "node/engine/sharing/publish/overruled.h"
 #include "node/engine/sharing/publish/sender.h"
 #include "node/engine/base/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/formats/stix/correction.h"
 #include "node/engine/base/memory/address.h"
 #include "node/engine/base/ownlog/novelty.h"
@@ -202,16 +204,28 @@ void outdated_judge(struct engine *engine, const struct publication *publication
 
 /* --- the entry that was recalled --- */
 
+/* When the original of a copy last changed. The copy has MISP's whole seconds, so it is dated after a correction that says the
+   same. */
+static bool original_ms(struct engine *engine, const struct item *item, uint64_t *out) {
+    struct object_view original;
+    if (list_set(kept_list(item)) || !originals_find(engine, item->id, &original)) return false;
+    *out = original.item.modified_ms;
+    return misp_archive_has(&original.item) && !originals_outdated(&original.item, item);
+}
+
 /* An end that names no content was not made for the entry's sake: it belongs to a narrowing, a correction or a group's end. And
    earlier releases have brought recalled entries back, whose later versions must not be held up. */
 static bool entry_ended(struct engine *engine, const struct item *item, unsigned flags) {
     uint8_t author[AGENCY_ID_BYTES];
     uint64_t entry_ms;
     bool ended = false;
-    if (!(flags & CONTROL_ITEM_CONVERTED)) return false;
+    if (flags & CONTROL_ITEM_GENERATED) return false;
     kept_author(author, engine, item);
-    const struct ends ends = ends_of(engine, (struct object_name){author, item->id});
-    if (ends.count == 0 || !novelty_entry_ms(item, flags, &entry_ms)) return false;
+    const struct object_name name = {author, item->id};
+    if (ends_of(engine, name).count == 0) return false;
+    if (!(flags & CONTROL_ITEM_CONVERTED ? novelty_entry_ms(item, flags, &entry_ms) : original_ms(engine, item, &entry_ms)))
+        return false;
+    const struct ends ends = ends_of(engine, name);
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
         ended |= end->said > END_SAID_NOTHING && end->modified_ms >= MAX(entry_ms, 1) && standing_in_force(ends, end);
     return ended && !stored_current(stored_versions(engine, item->id), author);
