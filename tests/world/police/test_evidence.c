@@ -236,6 +236,31 @@ static const char *contents(const char *path) {
     return text;
 }
 
+/* No label or mark speaks against this record, so only its text can. */
+static void test_answer_marks_other_persons(void **unused) {
+    (void)unused;
+    struct world *world = world_open(2, 35);
+    const char *const texts[] = {"rents a room", "rents a room from Marta Kowalska"};
+    for (size_t i = 0; i < countof(texts); i++) {
+        char path[512], record[400];
+        snprintf(record, sizeof record,
+                 "{\"type\":\"identity\",\"spec_version\":\"2.1\",\"id\":\"identity--11111111-1111-4111-8111-111111111111\","
+                 "\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-01-0%zuT00:00:00.000Z\",\"name\":\"Jan de Vries\","
+                 "\"description\":\"%s\"}",
+                 i + 1, texts[i]);
+        world_must(world, A,
+                   "publish %s --tlp amber --to b --personal --purpose investigation --legal-basis order-1 --retain-until "
+                   "2099-01-01T00:00:00Z",
+                   world_file(world, "person.json", record));
+        snprintf(path, sizeof path, "%s/answer-%zu.html", world_dir(world, A), i);
+        world_must(world, A, "ledger subject 'Jan de Vries' --answer %s", path);
+        const char *said = contents(path);
+        assert_non_null(strstr(said, i == 0 ? "<td>rents a room\n" : "Kowalska</mark> <small>withhold? it may name other persons"));
+        assert_int_equal(strstr(said, "<tr class=\"officer\"><th>may also name<td>Marta Kowalska\n") != NULL, i);
+    }
+    world_close(world);
+}
+
 /* The answer to a citizen says what is stored, why, since and until when, and who received it. Passages that may have to be
    withheld are marked, and similar names are listed separately. */
 static void test_answer(void **unused) {
@@ -353,6 +378,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_export), world_test(test_card_decides), world_test(test_hold),   world_test(test_hold_ends),
         world_test(test_answer), world_test(test_file),         world_test(test_reason), world_test(test_hold_of_all_nodes),
+        world_test(test_answer_marks_other_persons),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -47,19 +47,25 @@ static bool is_other(const void *context, struct bytes word) {
     return name_owners_other(known->names, known->scope, word);
 }
 
-void erase_shown_describe(struct buf *out, const struct engine *engine, struct client *client, const struct person_wanted *wanted,
-                          const struct item *item) {
-    struct mentions mentions;
+void erase_shown_mentions(struct mentions *out, const struct engine *engine, const struct privacy_search *search,
+                          const struct person_wanted *wanted, const struct item *item) {
     struct marks marks;
     SCOPED struct buf scratch = {0};
-    const struct privacy_search *search = privacy_asked_of(client)->search;
     uint8_t case_id[CASE_ID_BYTES];
     if (marks_decode(&marks, item->marks) != OK) marks = (struct marks){0};
     case_id_of(case_id, engine, marks.case_ref);
     const struct case_names names = {search ? &search->names : NULL, search ? privacy_case_scope(search, case_id) : 0};
     const struct mentions_known known = {search ? bytes_of_buf(&search->links) : bytes_of(NULL, 0),
                                          names.scope != 0 ? is_other : NULL, &names};
-    mentions_of(&mentions, wanted, known, item, ledger_words(item, &scratch));
+    mentions_of(out, wanted, known, item, ledger_words(item, &scratch));
+}
+
+void erase_shown_describe(struct buf *out, const struct engine *engine, struct client *client, const struct person_wanted *wanted,
+                          const struct item *item) {
+    struct mentions mentions;
+    struct marks marks;
+    if (marks_decode(&marks, item->marks) != OK) marks = (struct marks){0};
+    erase_shown_mentions(&mentions, engine, privacy_asked_of(client)->search, wanted, item);
     const char *value_kind = value_kind_of_item(item);
     document_keys(out, KEY("case", marks.case_ref), KEY("held", hold_keeps(engine, item)), KEY("id", item->id),
                   KEY("label", tlp_name(item->tlp)), KEY("others", &mentions.others), KEY("particulars", &mentions.particulars),

@@ -16,9 +16,13 @@ struct ask_privacy;
 struct client;
 struct engine;
 struct erasure_thing;
+struct mentions;
+struct privacy_search;
 
-/* Writes the keys that tell a person what the item is, and whom else it names, into an open map. The numbers that the client's
-   search has found are the person's own. */
+/* Whom the item names. The numbers that the search has found are the person's own; it may be null. */
+void erase_shown_mentions(struct mentions *out, const struct engine *engine, const struct privacy_search *search,
+                          const struct person_wanted *wanted, const struct item *item);
+/* Writes the keys that tell a person what the item is, and whom else it names, into an open map. */
 void erase_shown_describe(struct buf *out, const struct engine *engine, struct client *client, const struct person_wanted *wanted,
                           const struct item *item);
 

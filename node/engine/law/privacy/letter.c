@@ -147,13 +147,35 @@ static void member_put(struct letter *letter, const char *key, struct bytes valu
     if (value.size > 0) on_string(letter, value);
 }
 
+/* Tells the officer whom else the object may name. False: nobody. */
+static bool others_put(struct letter *letter, const struct item *item, struct bytes words) {
+    const struct letter_facts *facts = letter->facts;
+    struct mentions mentions;
+    if (facts->mentions)
+        facts->mentions(&mentions, facts->search, item);
+    else
+        mentions_of(&mentions, &facts->findings->meanings.wanted, (struct mentions_known){}, item, words);
+    const uint32_t count = mentions.others.count;
+    struct pack_reader others = pack_reader_of(bytes_of_buf(&mentions.others.values));
+    for (uint32_t i = 0; i < count; i++) {
+        buf_put_text(&letter->out, i == 0 ? "<tr class=\"officer\"><th>{letter.line.others}<td>" : ", ");
+        letter_text_put(&letter->out, pack_read_str(&others));
+    }
+    if (count > 0) buf_put_text(&letter->out, "\n");
+    letter->out.failed |= mentions.text.failed || mentions.others.values.failed;
+    mentions_free(&mentions);
+    return count > 0;
+}
+
 static void words_put(struct letter *letter, const struct item *item) {
     struct jsonwalk_fault fault;
     struct inquiry inquiry;
     struct title kind;
     SCOPED struct buf scratch = {0};
-    const size_t before = letter->out.size;
     const struct bytes words = ledger_words(item, &scratch);
+    const char *reason = letter->reason;
+    if (others_put(letter, item, words) && !reason) letter->reason = "{letter.why.others}";
+    const size_t before = letter->out.size;
     letter->task = bytes_equal_text(item->type, TASK_TYPE);
     letter->fields = jsonpick_exists(words, "extensions." PERSON_EXTENSION);
     key_set(letter, bytes_of_text("description"));
@@ -165,6 +187,7 @@ static void words_put(struct letter *letter, const struct item *item) {
         letter->out.size = before;
         member_put(letter, "description", words);
     }
+    letter->reason = reason;
 }
 
 /* --- one object --- */

@@ -5,12 +5,16 @@
 
 #include "node/engine/base/ledger/ledger_details.h"
 #include "node/engine/law/privacy/findings.h"
+#include "node/formats/stix/mentions.h"
 
 struct letter_facts {
     const struct findings *findings;
     const char *own_name;
     ledger_name *name; /* of a recipient */
     void *names;
+    /* Finds whom an object names, with what the caller's search knows of the person. Null: by the object alone. */
+    void (*mentions)(struct mentions *out, const void *search, const struct item *item);
+    const void *search;
     struct bytes permissions; /* the node's list of permissions to pass objects on, as a document */
     uint64_t now_ms;
     struct bytes scope;        /* how far a console user may see, which limits the search; empty: no limit */

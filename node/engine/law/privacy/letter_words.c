@@ -11,7 +11,7 @@
 /* tests/rules/languages.py holds these against the console's English catalogue. */
 static const char *const TEXTS[][2] = {
     {"letter.advice", "Marked passages may have to be withheld (Directive (EU) 2016/680, article 15): decide about each, delete it "
-                      "or its mark, and record why. Other persons' data in the texts are not marked: look for them."},
+                      "or its mark, and record why. The node only guesses who else is named: read the texts."},
     {"letter.authority", "(its name and address)"},
     {"letter.gone", "Data that we no longer hold"},
     {"letter.heading", "Answer to a request for access to personal data"},
@@ -33,6 +33,7 @@ static const char *const TEXTS[][2] = {
     {"letter.line.given.earlier", "an earlier version was given to"},
     {"letter.line.labels", "keywords"},
     {"letter.line.modified", "last changed on"},
+    {"letter.line.others", "may also name"},
     {"letter.line.passed", "passed on to"},
     {"letter.line.pattern", "looks for"},
     {"letter.line.purpose", "held for"},
@@ -133,6 +134,7 @@ static const char *const TEXTS[][2] = {
     {"letter.why.linked",
      "it has this person's record or number, part of the name, or the name within a file: is it about this person?"},
     {"letter.why.operation", "it concerns an operation"},
+    {"letter.why.others", "it may name other persons"},
     {"letter.why.police", "police data: could disclosure harm an investigation, a prosecution or somebody's safety?"},
     {"letter.why.purpose", "no purpose is recorded"},
     {"letter.why.record", "an own record of a case: could disclosure harm the investigation?"},

@@ -52,6 +52,11 @@ static const char *agency_named(void *engine, const uint8_t agency_id[static AGE
     return engine_agency(engine, agency_id) ? engine_agency_name(engine, agency_id) : NULL;
 }
 
+static void item_mentions(struct mentions *out, const void *context, const struct item *item) {
+    const struct privacy_search *search = context;
+    erase_shown_mentions(out, search->engine, search, &search->person.meanings.wanted, item);
+}
+
 /* A row stands for all versions of a thing, and for this agency's messages that passed it on. `cursors` and `records` have those
    that can be erased at this node. */
 static void row_put(struct document_rows *rows, struct client *client, const struct letter_facts *facts,
@@ -105,6 +110,8 @@ enum err privacy_tell(struct privacy_search *search) {
                                        .own_name = engine->own_name,
                                        .name = agency_named,
                                        .names = engine,
+                                       .mentions = item_mentions,
+                                       .search = search,
                                        .permissions = bytes_of_buf(&search->permissions),
                                        .now_ms = engine_wall_ms(engine),
                                        .scope = bytes_of_buf(&scope),
