@@ -54,6 +54,18 @@ static void person_add(struct namesake persons[static PERSONS_MAX], size_t *coun
     if (*count < PERSONS_MAX) persons[(*count)++] = *found;
 }
 
+/* Does the erasure also take a later version? This one may then have the date that was corrected. */
+static bool is_replaced(const struct findings *findings, const struct subject_object *held, uint64_t modified_ms, bool similar) {
+    for (const struct subject_object *other = findings->held; other < findings->held + findings->count; other++) {
+        struct item item;
+        bool passed_on;
+        if (other->thing == held->thing && erase_outlook_takes(other, similar) && finding_same_thing(held, other) &&
+            finding_object(other, &item, &passed_on) && item.modified_ms > modified_ms)
+            return true;
+    }
+    return false;
+}
+
 static enum outcome persons_refuse(const struct subject *subject, const struct namesake *persons, size_t count) {
     SCOPED struct buf list = {0};
     for (const struct namesake *person = persons; person < persons + count; person++) {
@@ -82,7 +94,7 @@ enum outcome erase_outlook_one_person(const struct subject *subject, bool simila
         if (!erase_outlook_takes(held, similar) || held->earlier || !finding_object(held, &item, &passed_on)) continue;
         if (!particular_persons(&item, birth_take, &found))
             return command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-        if (found.count > 0) person_add(persons, &count, &found);
+        if (found.count > 0 && !is_replaced(findings, held, item.modified_ms, similar)) person_add(persons, &count, &found);
     }
     return count > 1 ? persons_refuse(subject, persons, count) : OUTCOME_SUCCESS;
 }

@@ -4,6 +4,7 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <cmocka.h>
@@ -44,8 +45,26 @@ static void test_one_person_in_two_cases(void **state) {
     world_close(world);
 }
 
+static void test_a_corrected_date_is_no_second_person(void **state) {
+    struct world *world = *state = world_open(2, 6);
+    police_policy(world, A, "own: {police: yes}\n");
+    police_policy(world, B, "own: {police: yes}\n");
+    const char *record = world_file(world, "person.csv", "name,date_of_birth\nIlse Musterfrau,1962-11-02\n");
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS, record);
+    char id[sizeof "identity--" + 36];
+    snprintf(id, sizeof id, "%s", strstr(world_must(world, A, "search 'Ilse Musterfrau' --json"), "identity--"));
+    world_must(world, A, "correct %s --set date_of_birth=1962-02-11 --reason 'day and month'", id);
+    world_run(world, 10 * SECOND);
+    assert_true(world_holds(world, B, "Musterfrau"));
+    world_must(world, A, "ledger erase 'Ilse Musterfrau 1962-02-11' --reason acquitted");
+    world_run(world, 10 * MINUTE);
+    assert_false(world_holds(world, A, "Musterfrau") || world_holds(world, B, "Musterfrau"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_two_dates_of_birth_are_two_persons),
-                                       world_test(test_one_person_in_two_cases)};
+                                       world_test(test_one_person_in_two_cases),
+                                       world_test(test_a_corrected_date_is_no_second_person)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
