@@ -61,9 +61,11 @@ static void on_particular(void *context, const struct particular *particular) {
     const enum observable_kind kind = particular->observable.kind;
     if (particular->kind == PARTICULAR_OBSERVABLE && kind >= OBSERVABLE_MD5 && kind <= OBSERVABLE_SHA512) return;
     particular_text(&text, particular);
+    const bool wanted = particular->kind == PARTICULAR_PERSON && particular->born == noting->wanted->born &&
+                        person_exact_in(noting->wanted->value, particular->name); /* as an alert names its subject */
     if (noting->own_record)
         list_add(&noting->out->particulars, bytes_of_buf(&text));
-    else
+    else if (!wanted)
         other_add(noting, bytes_of_buf(&text));
 }
 

@@ -256,7 +256,7 @@ static void test_answer_marks_other_persons(void **unused) {
         world_must(world, A, "ledger subject 'Jan de Vries' --answer %s", path);
         const char *said = contents(path);
         assert_non_null(strstr(said, i == 0 ? "<td>rents a room\n" : "Kowalska</mark> <small>withhold? it may name other persons"));
-        assert_int_equal(strstr(said, "<tr class=\"officer\"><th>may also name<td>Marta Kowalska\n") != NULL, i);
+        assert_int_equal(strstr(said, "<tr class=\"officer\"><th>may also name<td><mark>Marta Kowalska</mark>\n") != NULL, i);
     }
     world_close(world);
 }

@@ -124,6 +124,7 @@ static void test_letter_marks_what_tells_of_a_case(void **state) {
     world_must(world, A, "ledger subject '" LATIN " 1980-03-04' --answer %s", letter);
     const char *text = strstr(police_read(letter), "<h2>1.");
     assert_true(strstr(text, "<h2>3.") && strstr(text, "<mark>Armed") && strstr(text, "<mark>order 7"));
+    assert_null(strstr(text, "may also name"));
     assert_true(!strstr(text, "<td>" LATIN) && !strstr(text, "<td>investigation") && !strstr(text, "<td>order 7"));
     world_close(world);
 }

@@ -158,10 +158,10 @@ static bool others_put(struct letter *letter, const struct item *item, struct by
     const uint32_t count = mentions.others.count;
     struct pack_reader others = pack_reader_of(bytes_of_buf(&mentions.others.values));
     for (uint32_t i = 0; i < count; i++) {
-        buf_put_text(&letter->out, i == 0 ? "<tr class=\"officer\"><th>{letter.line.others}<td>" : ", ");
+        buf_put_text(&letter->out, i == 0 ? "<tr class=\"officer\"><th>{letter.line.others}<td><mark>" : ", ");
         letter_text_put(&letter->out, pack_read_str(&others));
     }
-    if (count > 0) buf_put_text(&letter->out, "\n");
+    if (count > 0) buf_put_text(&letter->out, "</mark>\n");
     letter->out.failed |= mentions.text.failed || mentions.others.values.failed;
     mentions_free(&mentions);
     return count > 0;
