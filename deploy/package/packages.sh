@@ -19,4 +19,7 @@ export DEBIAN_FRONTEND=noninteractive
 install() { $as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -q -o DPkg::Lock::Timeout=300 --no-install-recommends $missing </dev/null; }
 # A package list that is empty or old is fetched anew.
 # shellcheck disable=SC2086 # a list of names
-{ apt-get install -s --no-install-recommends $missing >/dev/null 2>&1 && install; } || { $as_root apt-get update -q </dev/null && install; }
+{ apt-get install -s --no-install-recommends $missing >/dev/null 2>&1 && install; } || { $as_root apt-get update -q </dev/null && install; } || {
+    case "$missing " in *-22\ *) echo "Debian 12 has clang 22 in its security archive: apt's sources need bookworm-security" >&2 ;; esac
+    exit 1
+}
