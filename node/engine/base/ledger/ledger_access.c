@@ -11,14 +11,29 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
+
+/* In one row. An own record's place is a hash, so at worst each takes a run of ten bytes. The last value may bring further hashes. */
+#define PLACES_MAX 4096
+static_assert(10 * PLACES_MAX + (LEDGER_ASKED_MAX + 2 * LEDGER_MEANINGS_MAX) * (DISCLOSURE_ASKED_BYTES + 2) + 2048 <=
+              DISCLOSURE_DETAILS_BYTES_MAX);
+
+static bool is_full(const struct ledger_access *look) {
+    return look->asked.size >= LEDGER_ASKED_MAX * DISCLOSURE_ASKED_BYTES || look->places.size >= PLACES_MAX * sizeof(uint64_t);
+}
 
 void ledger_access(struct engine *engine, struct client *client, const char *command) {
     struct ledger_access *look = &ledger_client_of(client)->look;
-    if (strcmp(look->command, command) != 0 || look->asked.size >= LEDGER_ASKED_MAX * DISCLOSURE_ASKED_BYTES)
-        ledger_access_end(engine, client);
+    if (strcmp(look->command, command) != 0 || is_full(look)) ledger_access_end(engine, client);
     if (look->questions++ > 0) return;
     snprintf(look->command, sizeof look->command, "%s", command);
     random_bytes(&engine->random, look->salt, sizeof look->salt);
+}
+
+void ledger_access_room(struct engine *engine, struct client *client) {
+    const struct ledger_access *look = &ledger_client_of(client)->look;
+    char command[LEDGER_COMMAND_MAX];
+    if (look->questions > 0 && is_full(look)) ledger_access(engine, client, memcpy(command, look->command, sizeof command));
 }
 
 static void asked_put(struct ledger_access *look, uint8_t kind, struct bytes value) {
@@ -40,6 +55,7 @@ void ledger_access_asked(struct engine *engine, struct client *client, uint8_t k
     struct name name;
     struct bytes words;
     uint32_t born;
+    ledger_access_room(engine, client);
     asked_put(look, kind, value);
     if (!bytes_equal(key, value)) asked_put(look, kind, key);
     if (kind == OBSERVABLE_TEXT && name_split_birth(value, &words, &born) && name_read(&name, words))
@@ -47,12 +63,13 @@ void ledger_access_asked(struct engine *engine, struct client *client, uint8_t k
     if (look->asked.failed) engine_fail(engine, "out of memory for a row of the ledger");
 }
 
-static void details_put(struct buf *out, struct ledger_access *look, const struct ledger_asker *asker) {
+static void details_put(struct buf *out, const struct ledger_access *look, const struct ledger_asker *asker, uint64_t *places,
+                        size_t count) {
     const size_t map = document_open(out);
     document_put_bins(out, "asked", bytes_of_buf(&look->asked), DISCLOSURE_ASKED_BYTES);
     ledger_by_put(out, &asker->principal);
     document_keys(out, KEY("command", look->command), KEY("pid", asker->pid));
-    ledger_places_put(out, &look->places);
+    ledger_places_put(out, places, count);
     document_keys(out, KEY("questions", look->questions), KEY("shown", look->shown), KEY("uid", asker->uid));
     document_close(out, map);
 }
@@ -61,18 +78,22 @@ static bool under_way(const struct engine *engine, const struct ledger_access *l
     return look->ticket > ledger_of(engine)->tickets_durable;
 }
 
+/* One turn's list may show more than a row holds before its look begins. The rest gets rows without values, under other salts. */
 void ledger_access_put(struct engine *engine, struct ledger_access *look, const struct ledger_asker *asker, uint64_t ticket) {
-    struct buf details = {0};
     struct store_batch *batch = store_batch_new(engine->store);
-    details_put(&details, look, asker);
-    if (details.failed) {
-        engine_fail(engine, "out of memory for a row of the ledger");
-        store_batch_free(batch);
-    } else {
-        store_batch_disclosure(batch, DISCLOSURE_LOOK, engine_wall_ms(engine), look->salt, bytes_of_buf(&details));
-        store_commit(engine->store, batch, ticket);
+    struct ledger_access row = *look;
+    uint64_t *places = (uint64_t *)(void *)look->places.data;
+    for (size_t left = look->places.size / sizeof *places;; places += PLACES_MAX, left -= PLACES_MAX) {
+        SCOPED struct buf details = {};
+        details_put(&details, &row, asker, places, MIN(left, PLACES_MAX));
+        if (details.failed) engine_fail(engine, "out of memory for a row of the ledger");
+        if (!details.failed)
+            store_batch_disclosure(batch, DISCLOSURE_LOOK, engine_wall_ms(engine), row.salt, bytes_of_buf(&details));
+        if (left <= PLACES_MAX) break;
+        row.asked.size = row.shown = 0;
+        random_bytes(&engine->random, row.salt, sizeof row.salt);
     }
-    buf_free(&details);
+    store_commit(engine->store, batch, ticket);
 }
 
 static void row_write(struct engine *engine, struct client *client) {

@@ -9,19 +9,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PLACES_MAX   8192    /* cursors in one row; a look that shows more gets further rows */
 #define VERSIONS_MAX 64      /* of one id */
 #define LISTED_MAX   1000000 /* sights that are remembered; with more, some are recorded twice in an hour */
 #define PACK_STR8    0xd9    /* begins a text of 32 to 255 bytes, as each id is */
 
 void ledger_shown(struct engine *engine, struct client *client, uint64_t cursor) {
     struct ledger_access *look = &ledger_client_of(client)->look;
-    char command[LEDGER_COMMAND_MAX];
-    if (look->questions > 0 && look->places.size >= PLACES_MAX * sizeof cursor) {
-        memcpy(command, look->command, sizeof command);
-        ledger_access_end(engine, client);
-        ledger_access(engine, client, command);
-    }
+    ledger_access_room(engine, client);
     buf_put_raw(&look->places, &cursor, sizeof cursor);
     if (look->places.failed) engine_fail(engine, "out of memory for a row of the ledger");
 }
@@ -89,9 +83,7 @@ static int ascending(const void *one, const void *other) {
     return (a > b) - (a < b);
 }
 
-void ledger_places_put(struct buf *details, struct buf *cursors) {
-    uint64_t *list = (uint64_t *)(void *)cursors->data;
-    const size_t count = cursors->size / sizeof *list;
+void ledger_places_put(struct buf *details, uint64_t *list, size_t count) {
     SCOPED struct buf runs = {0};
     uint32_t numbers = 0;
     if (count == 0) return;

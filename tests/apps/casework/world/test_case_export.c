@@ -248,13 +248,27 @@ static void value_has_who_entered_it(void **state) {
     world_close(world);
 }
 
+/* The ledger names each record that was exported, and one row has no room for so many. */
+static void large_case_is_exported(void **state) {
+    (void)state;
+    struct world *world = world_of_case(1, 31);
+    SCOPED struct buf list = {};
+    for (unsigned i = 0; i < 7000; i++) buf_put_format(&list, "host%u.example\n", i);
+    buf_put_u8(&list, 0);
+    world_must(world, A, "case add K-1 %s", world_file(world, "hosts.txt", (const char *)list.data));
+    world_must(world, A, "case export K-1 %s/../large.json", world_dir(world, A));
+    has(world_must(world, A, "case find host6999.example"), "K-1");
+    world_must(world, A, "ledger verify");
+    world_close(world);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
         world_test(victim_stays_out_with_all_hers), world_test(unsearched_file_needs_its_tick),
         world_test(stray_number_needs_its_tick),    world_test(record_that_stays_out_explains_nothing),
         world_test(earlier_texts_go_when_chosen),   world_test(group_leaves_a_line),
         world_test(follow_up_stays_in_its_case),    world_test(answer_has_its_questions_label),
-        world_test(value_has_who_entered_it)};
+        world_test(value_has_who_entered_it),       world_test(large_case_is_exported)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
