@@ -166,10 +166,19 @@ static void test_objects_that_left(void **state) {
     world_close(world);
 }
 
+/* A script has asked for the value so often that the numbers of its rows are spread over two. */
+static void test_erasure_of_many_looks(void **state) {
+    struct world *world = *state = world_open(1, 9);
+    for (unsigned i = 0; i < 4200; i++) assert_int_equal(world_ask(world, A, "search watched.example"), 1);
+    assert_non_null(strstr(world_must(world, A, "ledger erase watched.example --reason wish"), "details of 420"));
+    world_must(world, A, "ledger verify");
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_store_put_back),         world_test(test_tells_of_both_ends), world_test(test_crash_at_each_commit),
-        world_test(test_answers_for_the_agency), world_test(test_objects_that_left),
+        world_test(test_answers_for_the_agency), world_test(test_objects_that_left),  world_test(test_erasure_of_many_looks),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -34,7 +34,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROWS_MAX 20000
 #define RETRY_MS 50
 
 /* --- parsing the request --- */
@@ -43,7 +42,7 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
     if (!ask_erase_read(&erasing->asked, body)) return false;
     struct pack_reader values = pack_reader_of(erasing->asked.values.values);
     uint32_t count = erasing->asked.values.count;
-    if (count == 0 || count > ERASED_VALUES_MAX || erasing->asked.rows.count > ROWS_MAX) return false;
+    if (count == 0 || count > ERASED_VALUES_MAX) return false;
     while (erasing->candidate_count < count)
         if (!ledger_asked_read(&erasing->candidates[erasing->candidate_count++], &values)) return false;
     return true;

@@ -12,7 +12,6 @@
 #include <string.h>
 
 #define TURN_ROWS 1024
-#define LOOKS_MAX 20000 /* as many as an erasure takes */
 
 /* --- the choice --- */
 
@@ -109,7 +108,7 @@ static bool look_take(void *context, uint64_t number, const struct disclosure_re
     const struct privacy_search *search = context;
     struct document_rows *looks = &erase_ordered_of(search->client)->looks;
     struct disclosure_row row;
-    if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD || looks->count == LOOKS_MAX) return true;
+    if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return true;
     if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK || row.kind != DISCLOSURE_LOOK) return true;
     if (subject_in_row(&search->person.meanings, bytes_of_buf(&record->details), record->salt) != SUBJECT_EXACT) return true;
     pack_write_uint(&looks->values, number);
