@@ -376,8 +376,14 @@ static void test_hold_of_all_nodes(void **unused) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_export), world_test(test_card_decides), world_test(test_hold),   world_test(test_hold_ends),
-        world_test(test_answer), world_test(test_file),         world_test(test_reason), world_test(test_hold_of_all_nodes),
+        world_test(test_export),
+        world_test(test_card_decides),
+        world_test(test_hold),
+        world_test(test_hold_ends),
+        world_test(test_answer),
+        world_test(test_file),
+        world_test(test_reason),
+        world_test(test_hold_of_all_nodes),
         world_test(test_answer_marks_other_persons),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
