@@ -282,9 +282,9 @@ static void test_fences(void **state) {
     notes_store(1, 3);
     struct store_batch *batch = store_batch_new(fixture.store);
     tombstones_fence(&engine, batch, 1u << POLICY_LIVE | 1u << POLICY_HOOK);
-    tombstones_seal(&engine, batch);
     assert_false(tombstones_fenced(tombstones_of(&engine), POLICY_LIVE, 3)); /* not on disk yet */
-    fixture_commit(&fixture, batch);
+    store_wait(fixture.store);
+    assert_int_equal(store_completed(fixture.store, &(uint64_t){0}), OK);
     tombstones_stored(&engine);
     notes_store(5, 2);
     for (int again = 0; again < 2; again++) {
